@@ -7,12 +7,12 @@ import { dropDescriptions } from './server/build/dropDescriptions.ts'
 import { fetchFirst } from './server/build/fetchFirst.ts'
 import { guide } from './server/build/guide.ts'
 import { loader } from './server/build/loader.ts'
-import { Notices } from './server/build/notices.ts'
+import { LicenceNotices } from './server/build/notices.ts'
 import { oldBrowsers } from './server/build/oldBrowsers.ts'
 import { polyfills, workerPolyfills } from './server/build/polyfills.ts'
 import { precache } from './server/build/precache.ts'
 import { precompress } from './server/build/precompress.ts'
-import { TARGETS } from './server/build/targets.ts'
+import { BROWSER_TARGETS } from './server/build/targets.ts'
 import { traditional } from './server/build/traditional.ts'
 import { trimPackages } from './server/build/trimPackages.ts'
 
@@ -25,7 +25,7 @@ const ownZod: Plugin = {
   }),
 }
 
-const notices = new Notices()
+const notices = new LicenceNotices()
 
 /** The client is built from client/ to dist/. */
 export default defineConfig({
@@ -63,7 +63,7 @@ export default defineConfig({
   build: {
     outDir: '../dist',
     emptyOutDir: true,
-    target: Object.entries(TARGETS).map(([browser, version]) => browser + version),
+    target: Object.entries(BROWSER_TARGETS).map(([browser, version]) => browser + version),
     // A chunk's own stylesheet is not requested again after a failed load, so there is only one.
     cssCodeSplit: false,
     // The largest chunk is the reader, which loads after the editor.

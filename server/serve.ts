@@ -10,7 +10,7 @@ import { type Interfaces, lanAddresses } from './lib/addresses.ts'
 import { type Config, readConfig } from './lib/config.ts'
 import { errorCode, errorMessage, exitWith, orExit } from './lib/errors.ts'
 import { bilingual } from './lib/locale.ts'
-import { print } from './lib/log/output.ts'
+import { printLine } from './lib/log/output.ts'
 import { restart } from './lib/restart.ts'
 import { PLUGINS } from './plugins/index.ts'
 import { type Network, type OpenStore, startServer } from './startServer.ts'
@@ -32,7 +32,7 @@ async function openServerStore(config: Config): Promise<OpenStore> {
   await preparePostgres(databaseUrl, data).catch(exitWith)
   const store = await connectStore(databaseUrl, config).catch(exitWith)
   if (existsSync(databaseFile(data)))
-    print(
+    printLine(
       bilingual(
         `已设置 DATABASE_URL，不使用 ${data} 里的数据；可用 gongni move 迁移`,
         `DATABASE_URL is set, so the data in ${data} is not used; gongni move copies it`,
@@ -88,9 +88,9 @@ export async function serve(
   const startToken = await server.begin()
   const { restorer } = server.deps
   if (startToken !== null && restorer?.hasEarlierData() === true)
-    print(missingDataBanner((await restorer.list(undefined, false)).backups[0]?.file))
-  for (const to of destinations) print(movingBanner(to))
-  print(https + banner(config, network.port, network.lan, startToken, lastUrl))
+    printLine(missingDataBanner((await restorer.list(undefined, false)).backups[0]?.file))
+  for (const to of destinations) printLine(movingBanner(to))
+  printLine(https + banner(config, network.port, network.lan, startToken, lastUrl))
   if (startToken !== null && process.env['npm_lifecycle_event'] === 'start' && isAttended(process.env))
     await openBrowser(`${url()}/start#${startToken}`, process.env)
   return listener.server

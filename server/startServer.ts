@@ -19,7 +19,7 @@ import { Relay } from './relay/relay.ts'
 import { handleUpgrades, makeSocketServer } from './relay/transport/upgrade.ts'
 import { connect } from './relay/transport/webSocket.ts'
 import { systemDrives } from './store/backup/findBackups.ts'
-import { Compactor } from './store/compaction/compactor.ts'
+import { LogCompactor } from './store/compaction/compactor.ts'
 import type { Store } from './store/store.ts'
 
 /** How long stopping may take altogether, milliseconds. */
@@ -81,7 +81,7 @@ export async function startServer(
   store.texts.onFault = fault
   // A crash may have left erased data in the WAL (RULES J5).
   await store.maintenance.checkpoint().catch(fault)
-  const compactor = new Compactor(store, fault)
+  const compactor = new LogCompactor(store, fault)
   store.versions.onPending = (plan) => compactor.materialize(plan)
   for (const plan of await store.versions.pendingPlans()) compactor.materialize(plan)
   // Before the epoch is read, because an arrival begins one. On a full disk the data can be read all the same.

@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import type { UserId } from '#shared/plan/ids.ts'
 import { BINARY, type Parsed, type Route, routeUrl, type UrlValues } from '#shared/wire/route.ts'
-import { parseJson, request } from './request.ts'
+import { parseJsonBytes, request } from './request.ts'
 
 type Input<R> = {
   /** Fails with 'signed-out' unless this user is still signed in. By default the tab's user; null for anybody. */
@@ -16,7 +16,7 @@ type Args<R> = R extends { params: unknown } | { body: unknown } ? [input: Input
 
 type AnyInput<Body> = { params?: UrlValues; query?: UrlValues; body: Body; from?: UserId | null }
 
-/** Calls a JSON route and validates its response. Throws ApiError or NetworkError. */
+/** Calls a JSON route and validates its response. Throws ResponseError or NetworkError. */
 export async function call<R extends Route & { response: z.ZodType }>(
   route: R,
   ...[input]: Args<R>
@@ -24,11 +24,11 @@ export async function call<R extends Route & { response: z.ZodType }>(
   const { params, query, body, from } = (input ?? {}) as AnyInput<unknown>
   const json = { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }
   const init = { method: route.method, ...(body === undefined ? {} : json) }
-  const response = await request(routeUrl(route, params, query), init, from, parseJson)
+  const response = await request(routeUrl(route, params, query), init, from, parseJsonBytes)
   return route.response.parse(response) as Parsed<R, 'response'>
 }
 
-/** Calls a route that takes and returns bytes. Throws ApiError or NetworkError. */
+/** Calls a route that takes and returns bytes. Throws ResponseError or NetworkError. */
 export function callBinary<R extends Route>(
   route: R,
   input: Input<R> & AnyInput<Uint8Array<ArrayBuffer>>,

@@ -1,8 +1,8 @@
 import type { ExceededLimit, LinkEndReason, RefusalCode } from '#shared/plan/validation/refusals.ts'
 
 /** An error response from the server. `client/i18n/refusals.ts` has the message for each code. */
-export class ApiError extends Error {
-  override readonly name = 'ApiError'
+export class ResponseError extends Error {
+  override readonly name = 'ResponseError'
   readonly code: RefusalCode
   readonly reason: LinkEndReason | undefined
   readonly limit: ExceededLimit | undefined

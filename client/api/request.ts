@@ -1,9 +1,9 @@
 import type { UserId } from '#shared/plan/ids.ts'
 import { MIN_BYTES_PER_SECOND } from '#shared/plan/validation/limits.ts'
-import { Refusal } from '#shared/plan/validation/refusals.ts'
+import { RefusalBody } from '#shared/plan/validation/refusals.ts'
 import { FROM_HEADER } from '#shared/wire/api.ts'
 import { isFromOurServer } from '../lib/ourServer.ts'
-import { ApiError, NetworkError } from './errors.ts'
+import { ResponseError, NetworkError } from './errors.ts'
 import { heardOfMove } from './heardOfMove.ts'
 import { noteAnswer } from './silence.ts'
 
@@ -35,7 +35,7 @@ async function readBytes({ body }: Response, onChunk: () => void): Promise<Uint8
   return bytes
 }
 
-export const parseJson = (bytes: Uint8Array): unknown => JSON.parse(new TextDecoder().decode(bytes))
+export const parseJsonBytes = (bytes: Uint8Array): unknown => JSON.parse(new TextDecoder().decode(bytes))
 
 let refusedOn: string | undefined
 
@@ -49,7 +49,7 @@ export function setDefaultUser(user: UserId): void {
   defaultUser = user
 }
 
-/** `fetch` with an idle timeout; `read` decodes a successful response. Throws ApiError or NetworkError. */
+/** `fetch` with an idle timeout; `read` decodes a successful response. Throws ResponseError or NetworkError. */
 export async function request<T>(
   url: string,
   init: RequestInit,
@@ -67,7 +67,7 @@ export async function request<T>(
   const user = from === undefined ? defaultUser : from
   if (user !== null) headers.set(FROM_HEADER, user)
   let status: number
-  let refusal: ReturnType<typeof Refusal.safeParse>
+  let refusal: ReturnType<typeof RefusalBody.safeParse>
   try {
     // Otherwise the cache could keep repeating what something else once answered.
     const response = await fetch(url, { ...init, headers, cache: 'no-store', signal: controller.signal })
@@ -77,7 +77,7 @@ export async function request<T>(
     const bytes = await readBytes(response, () => resetTimeout(IDLE_TIMEOUT_MS))
     if (response.ok) return read(bytes, response.headers.get('content-type'))
     status = response.status
-    refusal = Refusal.safeParse(parseJson(bytes))
+    refusal = RefusalBody.safeParse(parseJsonBytes(bytes))
   } catch (cause) {
     noteAnswer(false)
     throw new NetworkError('no response', { cause })
@@ -86,6 +86,6 @@ export async function request<T>(
   }
   refusedOn = refusal.data?.serverDate ?? refusedOn
   if (refusal.data?.refusal === 'moving') heardOfMove.set({ to: refusal.data.movingTo })
-  if (refusal.success) throw new ApiError(refusal.data.refusal, refusal.data.reason, refusal.data.limit)
+  if (refusal.success) throw new ResponseError(refusal.data.refusal, refusal.data.reason, refusal.data.limit)
   throw new NetworkError(`status ${status}`)
 }

@@ -5,8 +5,8 @@ import { Decoration, DecorationSet } from '@tiptap/pm/view'
 import type { BlockId } from '#shared/plan/ids.ts'
 
 /** A chip at the end of a block, shown while the block contains `quote`. It is redrawn when `label` changes. */
-export type Marker = { block: BlockId; label: string; quote?: string; create: () => HTMLElement }
-type Markers = ReadonlyMap<unknown, readonly Marker[]>
+export type BlockMarker = { block: BlockId; label: string; quote?: string; create: () => HTMLElement }
+type Markers = ReadonlyMap<unknown, readonly BlockMarker[]>
 type State = { markers: Markers; decorations: DecorationSet } | null
 
 export function markerButton(className: string, onClick: () => void): HTMLElement {
@@ -18,7 +18,7 @@ export function markerButton(className: string, onClick: () => void): HTMLElemen
   return button
 }
 
-function render(markers: readonly Marker[]): HTMLElement {
+function render(markers: readonly BlockMarker[]): HTMLElement {
   const element = document.createElement('span')
   element.className = 'chips'
   for (const { label, create } of markers) element.append(Object.assign(create(), { textContent: label }))
@@ -53,7 +53,7 @@ function decorate(doc: Node, markers: Markers): State {
 /** An extension that shows one set of markers, and the function that replaces the set. */
 export function blockMarkers(name: string): {
   extension: Extension
-  set: (editor: Editor, markers: readonly Marker[]) => void
+  set: (editor: Editor, markers: readonly BlockMarker[]) => void
 } {
   const key = new PluginKey<State>(name)
   return {

@@ -4,7 +4,7 @@ import type * as Y from 'yjs'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { dismissNote, readNotes, type StoredNote } from '#shared/text/draftNotes.ts'
 import { FRONT } from '#shared/text/roots.ts'
-import { blockMarkers, type Marker, markerButton } from './blockMarkers.ts'
+import { blockMarkers, type BlockMarker, markerButton } from './blockMarkers.ts'
 import { forEachTextBlock, inlineText, replaceText } from './commands/replaceText.ts'
 import { positionOf } from './navigation/findBlock.ts'
 import { bindingOf } from './yjs/binding.ts'
@@ -13,7 +13,7 @@ import './draftNotes.css'
 const markers = blockMarkers('draftNotes')
 export const DraftNotes = markers.extension
 
-const markerOf = ({ block, kind, text, quote }: StoredNote, onReview: () => void): Marker => ({
+const markerOf = ({ block, kind, text, quote }: StoredNote, onReview: () => void): BlockMarker => ({
   block,
   quote,
   label: text,

@@ -13,8 +13,8 @@ import { BODY, LINK, NODES } from '#shared/text/schema.ts'
 import type { EditedText } from '../sync/planSession.ts'
 import { Alignment } from './align/alignment.ts'
 import { KEEPS_IDS } from './commands/replaceText.ts'
-import { Search } from './find/search.ts'
-import { Addresses } from './input/addresses.ts'
+import { FindExtension } from './find/search.ts'
+import { AutoLinks } from './input/addresses.ts'
 import { TidyLists } from './input/tidyLists.ts'
 import { Indent } from './format/indent.ts'
 import { imageNode } from './image/imageNode.ts'
@@ -26,7 +26,7 @@ import { TabOut } from './input/tabOut.ts'
 import { LineStart } from './input/lineStart.ts'
 import { VirtualKeyboard } from './input/virtualKeyboard.ts'
 import { Bullets, Numbered } from './schema/lists.ts'
-import { Goal, MonthlyItem, PlanHeading, SourceAttributes } from './schema/nodes.ts'
+import { GoalNode, MonthlyItemNode, PlanHeading, SourceAttributes } from './schema/nodes.ts'
 import { LocalCursor } from './yjs/localCursor.ts'
 import { ColumnRoles } from './schema/columnRoles.ts'
 import { ColumnWidths } from './schema/columnWidths.ts'
@@ -37,7 +37,7 @@ import { ReadAsMark } from './schema/readAs.ts'
 import { lenientCell, TableEdges, WritableCells } from './schema/tables.ts'
 import { PlanTitle } from './commands/title.ts'
 import { KeepPeriod } from './readings/keepPeriod.ts'
-import { TypedPlan } from './readings/typedPlan.ts'
+import { TypedPlanExtension } from './readings/typedPlan.ts'
 import { NoRemoteWrites } from './yjs/noRemoteWrites.ts'
 import { WriteBlock } from './yjs/writeBlock.ts'
 
@@ -84,8 +84,8 @@ export const extensionsOf = (
   }),
   PlanHeading.configure({ levels: [1, 2, 3, 4] }),
   SourceAttributes,
-  Goal,
-  MonthlyItem,
+  GoalNode,
+  MonthlyItemNode,
   Alignment,
   Indent,
   withoutRules(Highlight),
@@ -132,13 +132,13 @@ export const extensionsOf = (
     provider: { awareness: session.awareness, ...NEVER_SYNCED },
     user: { name, color: '#55524c' },
   }),
-  TypedPlan.configure({ front: () => frontOf(session.doc), isWordsOnly }),
+  TypedPlanExtension.configure({ front: () => frontOf(session.doc), isWordsOnly }),
   KeepPeriod,
   TidyLists,
   CutLines,
   ListKeys,
-  Addresses,
-  Search,
+  AutoLinks,
+  FindExtension,
   PlanTitle,
   TabOut,
   LineStart,

@@ -1,6 +1,6 @@
 import { currentLanguage, type Language, localeOf } from './language.ts'
 
-export const formatDate = (isoDate: string, language: Language): string =>
+export const formatScreenDate = (isoDate: string, language: Language): string =>
   new Date(isoDate).toLocaleDateString(localeOf(language), { dateStyle: 'long', timeZone: 'UTC' })
 
 /** `month` is YYYY-MM. */
@@ -8,7 +8,7 @@ export const formatMonth = (month: string, language: Language): string =>
   new Date(month).toLocaleDateString(localeOf(language), { year: 'numeric', month: 'long', timeZone: 'UTC' })
 
 /** Two months (YYYY-MM) and those between them: 2027年1—12月, Sept 2026 – Jul 2027. */
-export function formatMonths(from: string, to: string, language: Language): string {
+export function formatMonthRange(from: string, to: string, language: Language): string {
   const [first, last] = [new Date(from), new Date(to)]
   if (language === 'en')
     return new Intl.DateTimeFormat(localeOf(language), {
@@ -34,4 +34,4 @@ export const dayOf = (at: number): string =>
 export const dayOfDate = (isoDate: string): string =>
   isoDate.startsWith(String(new Date().getFullYear()))
     ? dayOf(new Date(`${isoDate}T12:00`).getTime())
-    : formatDate(isoDate, currentLanguage())
+    : formatScreenDate(isoDate, currentLanguage())

@@ -29,7 +29,7 @@ import { lazyComponent } from '../ui/lazyComponent.tsx'
 import { Button } from '../ui/Button.tsx'
 import { PlanPage } from './plan/PlanPage.tsx'
 import { tabAt } from './plan/views.ts'
-import { type Session, useSession } from './useSession.ts'
+import { type SignInState, useSession } from './useSession.ts'
 
 const PageLoading = (): ReactNode => <Loading className="card-page" />
 
@@ -132,7 +132,13 @@ function NotFound() {
 }
 
 /** Routes that need a signed-in user. */
-function MemberRoutes({ session, onEntered }: { session: Session; onEntered: (me: Me) => Promise<void> }) {
+function MemberRoutes({
+  session,
+  onEntered,
+}: {
+  session: SignInState
+  onEntered: (me: Me) => Promise<void>
+}) {
   const words = useMessages(commonWords)
   const token = useLinkSecret()
   const [isAsking, setAsking] = useState(false)

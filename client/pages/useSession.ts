@@ -9,13 +9,13 @@ import { accountHint, pinAccount } from '../sync/account/accounts.ts'
 import { type AuthState, loadMe } from '../sync/account/me.ts'
 import { saveMe } from '../sync/storage/deviceIndex.ts'
 
-export type Session = { kind: 'loading' } | AuthState | { kind: 'failed'; error: unknown }
+export type SignInState = { kind: 'loading' } | AuthState | { kind: 'failed'; error: unknown }
 
 /** How soon an open page learns that a move was called off. */
 const MOVE_CHECK_MS = 30_000
 
 /** Follows the addresses in `me`: the settings page, in another tab, changes the one in links, and a move names a new one. */
-function useAddresses(me: Me | null, onChange: (session: Session) => void): void {
+function useAddresses(me: Me | null, onChange: (session: SignInState) => void): void {
   useEffect(() => {
     if (me === null) return undefined
     const listening = new AbortController()
@@ -40,15 +40,15 @@ function useAddresses(me: Me | null, onChange: (session: Session) => void): void
 
 /** Who is signed in. An entry page (`isEntering`) does not ask, and calls `enter` once somebody is in. */
 export function useSession(isEntering: boolean): {
-  session: Session
+  session: SignInState
   enter: (me: Me) => Promise<void>
   onSignedOut: () => void
 } {
-  const [session, setSession] = useState<Session>({ kind: 'loading' })
+  const [session, setSession] = useState<SignInState>({ kind: 'loading' })
   useEffect(() => {
     if (isEntering) return undefined
     let shown = true
-    const show = (who: Session): void => {
+    const show = (who: SignInState): void => {
       if (!shown) return
       if (who.kind === 'signed-in') pinAccount(who.me)
       setSession(who)

@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import type { ComponentType, ReactNode, RefObject } from 'react'
 import type { ExportedFile } from '#shared/documents/export/exportPlan.ts'
 import type { DownloadRequest } from '#shared/documents/export/formats.ts'
-import type { Loss } from '#shared/documents/export/losses.ts'
+import type { ExportLoss } from '#shared/documents/export/losses.ts'
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import type { MaterialsRequest } from '#shared/documents/papers/materials.ts'
 import type { MaterialsFile } from '#shared/documents/papers/writeMaterials.ts'
@@ -16,7 +16,7 @@ import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
 import type { LostFacts } from '#shared/record/lostSummary.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import type { Me } from '#shared/wire/api.ts'
-import type { Imported } from '../features/import/readImport.ts'
+import type { Imported } from '../features/import/readImportSource.ts'
 import type { ReuseProps } from '../features/reuse/props.ts'
 import type { PlanSession } from '../sync/planSession.ts'
 
@@ -117,5 +117,5 @@ type BinderWriter = {
     plan: PlanId,
     request: MaterialsRequest,
     onPhoto: (photo: [position: number, count: number]) => void,
-  ) => Promise<{ blob: Blob; losses: Loss[] }>
+  ) => Promise<{ blob: Blob; losses: ExportLoss[] }>
 }

@@ -6,11 +6,11 @@
  *   asset   a content-hashed file: cache first, and cached when fetched
  *   pass    everything else, including /api, /sync and /public: not intercepted
  */
-export type Route = 'shell' | 'guide' | 'asset' | 'pass'
+export type CacheStrategy = 'shell' | 'guide' | 'asset' | 'pass'
 
 export type RequestFacts = { method: string; url: string; mode: string }
 
-export function routeOf({ method, url, mode }: RequestFacts, origin: string): Route {
+export function routeOf({ method, url, mode }: RequestFacts, origin: string): CacheStrategy {
   const { origin: from, pathname } = new URL(url)
   if (method !== 'GET' || from !== origin) return 'pass'
   if (/^\/guide(\/en)?\/?$/.test(pathname)) return 'guide'

@@ -11,10 +11,10 @@ import type { Awareness } from 'y-protocols/awareness'
 import type * as Y from 'yjs'
 import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
-import type { OpenConflict, Choice } from '#shared/record/conflicts.ts'
+import type { OpenConflict, ConflictChoice } from '#shared/record/conflicts.ts'
 import type { ChoiceResult } from '#shared/writing/merge/resolve.ts'
 import type { AccessMessage } from '#shared/wire/messages.ts'
-import type { ApiError, NetworkError, StorageError } from '../api/errors.ts'
+import type { ResponseError, NetworkError, StorageError } from '../api/errors.ts'
 import type { PlanFiles } from './files/planFiles.ts'
 import type { SetAsideReason, ResetReason } from './storage/setAsideRecord.ts'
 import type { Journal } from './record/journal.ts'
@@ -66,7 +66,7 @@ export type PlanSession = {
   /** Undecided conflicts (同时修改), oldest first. */
   conflicts: Observable<readonly OpenConflict[]>
   /** Writes the chosen version and records the decision, also offline. 'changed' and 'missing' leave it open. */
-  decideConflict: (id: EventId, choice: Choice, options?: ChoiceOptions) => Promise<ChoiceResult>
+  decideConflict: (id: EventId, choice: ConflictChoice, options?: ChoiceOptions) => Promise<ChoiceResult>
   /** What the last merge of this device's edits did, until it is dismissed. */
   mergeSummary: Observable<MergeSummary | null>
   dismissMergeSummary: () => void
@@ -87,10 +87,10 @@ export type PlanSession = {
 export type EditedText = Pick<PlanSession, 'doc' | 'awareness' | 'files'>
 
 /** The owner of a local copy. `Me` satisfies this type. */
-export type Owner = { user: { id: UserId }; epoch?: string | undefined }
+export type CopyOwner = { user: { id: UserId }; epoch?: string | undefined }
 
 /** Why there is no session (yet): a refusal, nothing on this device and no network, or a store that cannot be read. */
-export type OpenFailure = ApiError | NetworkError | StorageError
+export type OpenFailure = ResponseError | NetworkError | StorageError
 
 export type OpenedPlan = {
   session: Observable<PlanSession | null>

@@ -1,6 +1,6 @@
 import { type ComponentProps, useState } from 'react'
 import { type DateLimits, isWithin } from '#shared/record/dates.ts'
-import { formatDate } from '../i18n/dates.ts'
+import { formatScreenDate } from '../i18n/dates.ts'
 import { useLanguage } from '../i18n/language.ts'
 import { messages } from '../i18n/messages.ts'
 import { today } from '../lib/dates.ts'
@@ -37,7 +37,7 @@ export function DateField({ limits: { possible, likely }, hasTime = false, store
       <Field {...field} type={hasTime ? 'datetime-local' : 'date'} {...(date !== stored && range)} />
       {isUnlikely && !field.disabled && (
         <div className="warning-note small row date-question">
-          <span role="alert">{words.ask(formatDate(date, language))}</span>
+          <span role="alert">{words.ask(formatScreenDate(date, language))}</span>
           <Checkbox
             required
             label={words.confirm}

@@ -1,4 +1,4 @@
-import { ApiError, NetworkError } from '../api/errors.ts'
+import { ResponseError, NetworkError } from '../api/errors.ts'
 import { wrongServerDate } from '../api/request.ts'
 import { commonWords } from '../i18n/common.ts'
 import { describeLimit, limitWords } from '../i18n/limits.ts'
@@ -13,14 +13,14 @@ export function ErrorNote({ error }: { error: unknown }) {
   const limits = useMessages(limitWords)
   if (error === null || error === undefined) return null
   const sentence =
-    error instanceof ApiError
+    error instanceof ResponseError
       ? error.limit
         ? describeLimit(error.limit, limits)
         : sentences[error.reason === undefined ? error.code : (`link-${error.reason}` as const)]
       : error instanceof NetworkError
         ? words.unreachable
         : words.broken
-  const date = error instanceof ApiError && error.code === 'clock-wrong' ? wrongServerDate() : undefined
+  const date = error instanceof ResponseError && error.code === 'clock-wrong' ? wrongServerDate() : undefined
   return (
     <p className="error-note" role="alert">
       {sentence}

@@ -1,4 +1,4 @@
-import { type Piece, redlineOf } from '#shared/plan/compare/wordDifference.ts'
+import { type DiffPiece, redlineOf } from '#shared/plan/compare/wordDifference.ts'
 import { moveLabel, REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import type { SuggestedText } from '#shared/record/threads.ts'
 import { useMessages } from '../i18n/messages.ts'
@@ -7,7 +7,7 @@ import { usePlanLang } from './planLang.ts'
 const TAGS = { same: 'span', added: 'ins', removed: 'del' } as const
 
 /** A diff, with deletions struck and insertions underlined. */
-export function Pieces({ pieces }: { pieces: readonly Piece[] }) {
+export function Pieces({ pieces }: { pieces: readonly DiffPiece[] }) {
   return pieces.map(({ kind, text }, index) => {
     const Tag = TAGS[kind]
     // A paragraph that is only split or joined would show nothing.

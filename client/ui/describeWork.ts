@@ -1,5 +1,5 @@
 import { messages, messagesNow } from '../i18n/messages.ts'
-import { kindsIn, type Work } from '../sync/holdings/work.ts'
+import { kindsIn, type UnsentCounts } from '../sync/holdings/work.ts'
 
 /** What only this device has, by kind. */
 export const workWords = messages({
@@ -35,7 +35,7 @@ export const workWords = messages({
   },
 })
 
-export function describeWork(work: Work): string {
+export function describeWork(work: UnsentCounts): string {
   const { kinds, separator } = messagesNow(workWords)
   return kindsIn(work)
     .map((kind) => kinds[kind](work[kind]))

@@ -3,7 +3,7 @@ import { hashOf } from '#shared/plan/lib/hash.ts'
 import type { EventId } from '#shared/plan/ids.ts'
 import { newId } from '../lib/newId.ts'
 import type { FormDrafts } from '../sync/record/drafts.ts'
-import type { Draft } from '../sync/record/recordStore.ts'
+import type { RecordDraft } from '../sync/record/recordStore.ts'
 
 /** A plan's journal or, outside a plan, `accountDrafts`. */
 export type DraftHolder = { drafts: FormDrafts }
@@ -44,7 +44,7 @@ type Typing<T> = { key: string; value: T; basis: DraftForm<T>['basis'] }
 const basisOf = <T>(basis: DraftForm<T>['basis'], value: T): number =>
   hashOf(JSON.stringify(basis?.(value) ?? null))
 
-const reopens = <T>({ name, basis }: DraftForm<T>, { form }: Draft): boolean =>
+const reopens = <T>({ name, basis }: DraftForm<T>, { form }: RecordDraft): boolean =>
   form?.state?.name === name && form.state.basis === basisOf(basis, form.state.value as T)
 
 const NO_SUBSCRIPTION = (): (() => void) => () => undefined
@@ -57,7 +57,7 @@ export function useDraft<T>(holder: DraftHolder | null, form: DraftForm<T>): For
   const drafts = holder?.drafts
   const [typing, setTyping] = useState<Typing<T> | null>(null)
   const latest = useRef(typing)
-  const findStored = (): Draft | undefined =>
+  const findStored = (): RecordDraft | undefined =>
     form.isOpen === false
       ? undefined
       : [...(drafts?.get().values() ?? [])].find((draft) => reopens(form, draft))
@@ -67,7 +67,7 @@ export function useDraft<T>(holder: DraftHolder | null, form: DraftForm<T>): For
   const shownKey = typing?.key ?? stored?.key
   useLayoutEffect(() => (shownKey === undefined ? undefined : drafts?.show(shownKey)), [drafts, shownKey])
 
-  const valueOf = (draft: Draft | undefined): T =>
+  const valueOf = (draft: RecordDraft | undefined): T =>
     draft?.form?.state === undefined ? form.initial : (draft.form.state.value as T)
   const current = (): Typing<T> => {
     if (latest.current !== null) return latest.current

@@ -5,7 +5,7 @@ import type { Thread } from '#shared/record/threads.ts'
 import { circleOf } from '#shared/record/visibility.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { call } from '../api/call.ts'
-import { ApiError, NetworkError } from '../api/errors.ts'
+import { ResponseError, NetworkError } from '../api/errors.ts'
 import type { PlanSession } from '../sync/planSession.ts'
 import type { Journal } from '../sync/record/journal.ts'
 import { readMembers } from '../sync/storage/heldFacts.ts'
@@ -18,7 +18,7 @@ async function fetchNames(journal: Journal): Promise<void> {
     const rows = await call(memberApi.names, { params: { plan: journal.plan } })
     journal.keepMembers(rows.map(({ id, name, circle, program }) => [id, name, circle, program]))
   } catch (error) {
-    if (!(error instanceof NetworkError) && !(error instanceof ApiError)) console.error('names:', error)
+    if (!(error instanceof NetworkError) && !(error instanceof ResponseError)) console.error('names:', error)
   }
 }
 

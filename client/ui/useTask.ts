@@ -2,13 +2,13 @@ import { useState } from 'react'
 
 type TaskState<T> = { isRunning: boolean; result?: T; error?: unknown }
 
-export type Task<T> = TaskState<T> & {
+export type AsyncTask<T> = TaskState<T> & {
   run: (task: () => Promise<T>) => void
   clearError: () => void
 }
 
 /** The pending state, result and error of an action. Unless `concurrent`, `run` is ignored while one is pending. */
-export function useTask<T>({ concurrent = false } = {}): Task<T> {
+export function useTask<T>({ concurrent = false } = {}): AsyncTask<T> {
   const [state, setState] = useState<TaskState<T>>({ isRunning: false })
   const run = (task: () => Promise<T>): void => {
     if (state.isRunning && !concurrent) return

@@ -11,7 +11,7 @@ type Group = NonNullable<Rolldown.CodeSplittingOptions['groups']>[number]
 const CLIENT = normalizePath(join(import.meta.dirname, '../../client'))
 
 const EDITOR = ['pages/plan/OpenPlan.tsx']
-const RECORD = ['pages/plan/PlanRecord.tsx', 'sync/recovery/hasDigest.ts']
+const RECORD = ['pages/plan/PlanRecordLoader.tsx', 'sync/recovery/hasDigest.ts']
 const CONTROLS = [
   'pages/plan/PlanControls.tsx',
   'features/fieldEditor/FieldsPopover.tsx',

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import MarkdownIt from 'markdown-it'
 import type { Plugin } from 'vite'
-import { type GuidePage, guidePages, MANUALS, ROOT } from './guidePages.ts'
+import { type GuidePage, guidePages, MANUALS, SOURCE_ROOT } from './guidePages.ts'
 import { toTraditional } from './traditional.ts'
 
 const markdown = new MarkdownIt()
@@ -21,7 +21,7 @@ const WORDS = {
   en: { contents: 'Contents', home: 'Home' },
 }
 
-const read = (path: string): Buffer => readFileSync(join(ROOT, path))
+const read = (path: string): Buffer => readFileSync(join(SOURCE_ROOT, path))
 const textOf = ({ children }: Token): string => (children ?? []).map(({ content }) => content).join('')
 
 /** A heading's id, as GitHub makes it. */

@@ -2,7 +2,7 @@ import { globSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { ENGLISH_ANCHORS } from './guideAnchors.ts'
 
-export const ROOT = join(import.meta.dirname, '../..')
+export const SOURCE_ROOT = join(import.meta.dirname, '../..')
 
 export type GuidePage = {
   /** The Markdown file, from the repository's root. */
@@ -32,5 +32,5 @@ export const guidePages = (): GuidePage[] => [
   { file: 'docs/use/home.zh-CN.md', address: '/guide/home/', language: 'zh-Hans' },
   { file: 'docs/use/home.zh-CN.md', address: '/guide/zh-Hant/home/', language: 'zh-Hant' },
   { file: 'docs/use/home.en.md', address: '/guide/en/home/', language: 'en' },
-  ...globSync('*.md', { cwd: join(ROOT, 'docs/operate') }).map(operatorPage),
+  ...globSync('*.md', { cwd: join(SOURCE_ROOT, 'docs/operate') }).map(operatorPage),
 ]

@@ -27,10 +27,10 @@ function findDependency(from: string | undefined, name: string): string | undefi
   return existsSync(folder) ? folder : findDependency(parent, name)
 }
 
-export const notice = (title: string, text: string): string =>
+export const licenceNotice = (title: string, text: string): string =>
   `${'='.repeat(78)}\n${title}\n\n${text.trim()}\n\n`
 
-export class Notices {
+export class LicenceNotices {
   private readonly folders = new Set<string>()
 
   add(folder: string | undefined): void {
@@ -70,7 +70,7 @@ export class Notices {
       const text =
         texts.join('\n') ||
         `Copyright ${author}. The package has no licence file; see https://www.npmjs.com/package/${name}`
-      notices.add(notice(`${name} ${version} (${license})`, text))
+      notices.add(licenceNotice(`${name} ${version} (${license})`, text))
     }
     return [...notices].toSorted().join('')
   }

@@ -11,7 +11,7 @@ import { createRequire } from 'node:module'
 import compat from 'core-js-compat'
 import type { Plugin } from 'vite'
 import { buildScript } from './loader.ts'
-import { TARGETS } from './targets.ts'
+import { BROWSER_TARGETS } from './targets.ts'
 
 const EXCLUDED = [
   // The targets have these. core-js would replace them with slower versions to fix edge cases.
@@ -43,9 +43,11 @@ function usagePatterns(module: string): RegExp[] {
   return owner === 'typedarray' ? [/(8|16|32|64|Clamped)Array/, call] : [call]
 }
 
-const CANDIDATES = compat({ targets: TARGETS, modules: 'core-js/stable', exclude: EXCLUDED }).list.map(
-  (module) => ({ module, patterns: usagePatterns(module) }),
-)
+const CANDIDATES = compat({
+  targets: BROWSER_TARGETS,
+  modules: 'core-js/stable',
+  exclude: EXCLUDED,
+}).list.map((module) => ({ module, patterns: usagePatterns(module) }))
 
 /** The core-js modules that this source needs, in load order. */
 export const polyfillsFor = (code: string): string[] =>

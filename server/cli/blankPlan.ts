@@ -2,7 +2,7 @@ import * as Y from 'yjs'
 import { DEFAULT_NUMBERING, type Front, NEW_ANNEX } from '#shared/plan/blocks/block.ts'
 import { BlockId, type CommitteeId, PlanId, type UserId } from '#shared/plan/ids.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import { insertPlan } from '../features/plans/lifecycle.ts'
+import { insertPlanRecord } from '../features/plans/lifecycle.ts'
 import { tokenSession } from '../store/people/tokenSession.ts'
 import { randomId } from '../store/secrets.ts'
 import type { Store } from '../store/store.ts'
@@ -29,7 +29,7 @@ export async function blankPlan(
   const first = Y.encodeStateAsUpdate(doc)
   doc.destroy()
   const author = { ...by, session: tokenSession(by.id) }
-  await insertPlan(store, author, plan, first, at)
+  await insertPlanRecord(store, author, plan, first, at)
   await store.clientIds.claim(plan, author, [doc.clientID], at)
   await store.apiTokens.bind(by.id, plan)
   return plan

@@ -20,7 +20,7 @@ import type { Config } from '../lib/config.ts'
 import { tr } from '../lib/locale.ts'
 import { command, needData, withData, CliError } from './command.ts'
 import { writeOutput } from './output.ts'
-import { importFile, Unreadable } from './read.ts'
+import { readFileAsPlan, UnreadablePlanError } from './read.ts'
 
 const OPTIONS = {
   to: { type: 'string' },
@@ -67,9 +67,9 @@ function invalidOption(field: PropertyKey | undefined): string {
 
 async function fromFile(file: string): Promise<StoredPlan> {
   try {
-    return planOfFile(file, await importFile(file))
+    return planOfFile(file, await readFileAsPlan(file))
   } catch (cause) {
-    throw cause instanceof Unreadable ? new CliError(cause.message) : cause
+    throw cause instanceof UnreadablePlanError ? new CliError(cause.message) : cause
   }
 }
 

@@ -2,12 +2,12 @@
 import { loadEnvFile } from '../lib/envFile.ts'
 import { exitWith } from '../lib/errors.ts'
 import { tr } from '../lib/locale.ts'
-import type { Command } from '../plugins/types.ts'
+import type { CliCommand } from '../plugins/types.ts'
 
 // The demo takes no settings, so a broken file must not stop it.
 if (process.argv[2] !== 'demo') await loadEnvFile(process.env).catch(exitWith)
 
-const COMMANDS: Record<string, Command> = {
+const COMMANDS: Record<string, CliCommand> = {
   serve: {
     usage: ['[--port PORT] [--data DIR] [--lan]'],
     summary: tr(
@@ -68,7 +68,7 @@ const COMMANDS: Record<string, Command> = {
       '核对通过稿（.docx）或存档凭证，无需服务器',
       'Check an adopted .docx or a bundle without a server',
     ),
-    load: async () => (await import('./verify.ts')).verify,
+    load: async () => (await import('./verify.ts')).verifyCommand,
   },
   committee: {
     usage: [
@@ -146,7 +146,7 @@ const COMMANDS: Record<string, Command> = {
 }
 
 /** Loading the plugins takes as long as most commands, so the core's own do without. */
-async function allCommands(): Promise<Record<string, Command>> {
+async function allCommands(): Promise<Record<string, CliCommand>> {
   const { PLUGINS } = await import('../plugins/index.ts')
   return {
     ...COMMANDS,
@@ -154,7 +154,7 @@ async function allCommands(): Promise<Record<string, Command>> {
   }
 }
 
-const helpOf = (commands: Record<string, Command>): string =>
+const helpOf = (commands: Record<string, CliCommand>): string =>
   [
     tr('用法：', 'Usage:'),
     ...Object.entries(commands).flatMap(([name, { usage, summary }]) => [

@@ -1,13 +1,13 @@
 import { errorMessage } from '../lib/errors.ts'
 import { tr } from '../lib/locale.ts'
 import { DatabaseUrl, withoutSecrets } from '../lib/serviceUrl.ts'
-import { type Copied, copyInstallation } from '../store/backup/copy.ts'
+import { type CopiedTable, copyInstallation } from '../store/backup/copy.ts'
 import { prepareFolder } from '../store/backup/prepareFolder.ts'
 import { lockForServer } from '../store/sqlite/folderLock.ts'
 import { command, needData, prepareData, withData, CliError } from './command.ts'
 
 /** Holds the server's lock throughout, so that no edit is left behind. */
-async function copyStopped(data: string, url: string): Promise<Copied[]> {
+async function copyStopped(data: string, url: string): Promise<CopiedTable[]> {
   const unlock = lockForServer(data)
   try {
     await prepareFolder(data, { isLocked: true })

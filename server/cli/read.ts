@@ -4,15 +4,15 @@ import { parseArgs } from 'node:util'
 import { BlockId } from '#shared/plan/ids.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
-import { budgetLines } from '#shared/reading/budget/words.ts'
+import { budgetSummaryLines } from '#shared/reading/budget/words.ts'
 import type { Unreadable as Reason } from '#shared/reading/inputs/decode.ts'
 import { readInput } from '#shared/reading/inputs/formats/readInput.ts'
 import { importLimit } from '#shared/reading/inputs/importLimit.ts'
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
-import type { Source } from '#shared/reading/inputs/textToBlocks.ts'
+import type { ImportedSource } from '#shared/reading/inputs/textToBlocks.ts'
 import {
   LEFT_OUT_NAMES,
-  type LeftOut,
+  type OmittedText,
   plansToImport,
   type PlansToImport,
   readAsOnePlan,
@@ -27,22 +27,25 @@ import { WHY_UNREADABLE } from '../lib/unreadable.ts'
 import { randomId } from '../store/secrets.ts'
 
 /** A file that cannot be read as a plan. The message says why, and what to do. */
-export class Unreadable extends Error {}
+export class UnreadablePlanError extends Error {}
 
-const unreadable = (file: string, why: Reason): Unreadable => new Unreadable(tr(...WHY_UNREADABLE[why](file)))
+const unreadable = (file: string, why: Reason): UnreadablePlanError =>
+  new UnreadablePlanError(tr(...WHY_UNREADABLE[why](file)))
 
 /** The bytes of a file. Throws Unreadable. */
 function bytesOf(file: string): Uint8Array {
   try {
     const stat = statSync(file)
     if (!stat.isFile())
-      throw new Unreadable(tr(`${file} 不是文件。请给出一份计划的文本文件。`, `${file} is not a file.`))
+      throw new UnreadablePlanError(
+        tr(`${file} 不是文件。请给出一份计划的文本文件。`, `${file} is not a file.`),
+      )
     if (stat.size > importLimit(file)) throw unreadable(file, 'too-large')
     return readFileSync(file)
   } catch (cause) {
-    if (cause instanceof Unreadable) throw cause
+    if (cause instanceof UnreadablePlanError) throw cause
     const missing = cause instanceof Error && 'code' in cause && cause.code === 'ENOENT'
-    throw new Unreadable(
+    throw new UnreadablePlanError(
       missing
         ? tr(`没有这个文件：${file}`, `No such file: ${file}`)
         : tr(`${file} 打不开。请检查权限。`, `Cannot open ${file}. Check its permissions.`),
@@ -51,27 +54,27 @@ function bytesOf(file: string): Uint8Array {
   }
 }
 
-export function reportOmission(file: string, { kind, text }: LeftOut): void {
+export function reportOmission(file: string, { kind, text }: OmittedText): void {
   const [chinese, , english] = LEFT_OUT_NAMES[kind]
   const excerpt = text === '' ? '' : ` “${text.replace(/\p{Cc}/gu, '')}”`
   console.error(tr(`${file} 未导入：${chinese}${excerpt}`, `${file}: not imported: ${english}${excerpt}`))
 }
 
-async function readSource(file: string): Promise<Source> {
+async function readSource(file: string): Promise<ImportedSource> {
   const read = await readInput(bytesOf(file), file, TextDecoder)
   if (!read.ok) throw unreadable(read.at ? `${file} (${read.at})` : file, read.why)
   return read.document
 }
 
 /** A file's text and tables. Says on stderr what is left out. Throws Unreadable. */
-export async function openFile(file: string): Promise<Source> {
+export async function openFile(file: string): Promise<ImportedSource> {
   const source = await readSource(file)
   for (const omission of source.omitted ?? []) reportOmission(file, omission)
   return source
 }
 
 /** Reads a file as one plan. Throws Unreadable. */
-export async function importFile(file: string): Promise<PlanContent> {
+export async function readFileAsPlan(file: string): Promise<PlanContent> {
   const { content, planCount, unused } = readAsOnePlan(await openFile(file))
   if (planCount > 1)
     console.error(
@@ -95,7 +98,7 @@ export async function openPlans(file: string, keepsAll = false): Promise<PlansTo
 type Reading = { plan: Plan; questionCount: number }
 
 async function readingOf(file: string): Promise<Reading> {
-  const { front, blocks } = await importFile(file)
+  const { front, blocks } = await readFileAsPlan(file)
   const plan = readPlan(front, blocks)
   return {
     plan: withSourceOffsets(plan, front, blocks),
@@ -126,7 +129,7 @@ function summaryOf(file: string, { plan, questionCount }: Reading): string {
       (item) =>
         `  ${monthsOf(item)}${item.recurrence === null ? '' : ` ${item.recurrence.text}`}  ${item.task}`,
     ),
-    ...budgetLines(totalBudget(plan), lang),
+    ...budgetSummaryLines(totalBudget(plan), lang),
   ].join('\n')
 }
 
@@ -162,7 +165,7 @@ export async function read(args: readonly string[]): Promise<number> {
     try {
       plans.push({ file, ...(await readingOf(file)) })
     } catch (cause) {
-      if (!(cause instanceof Unreadable)) throw cause
+      if (!(cause instanceof UnreadablePlanError)) throw cause
       console.error(cause.message)
       code = 1
     }

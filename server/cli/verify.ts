@@ -55,7 +55,7 @@ function checkDocx(bytes: Uint8Array, { code, key, text }: Options): Outcome {
 }
 
 /** `verify FILE [--code CODE] [--key KEY] [--text]`: needs no server and no data folder. */
-export const verify = command(OPTIONS, async ({ values, positionals: [path, ...rest] }) => {
+export const verifyCommand = command(OPTIONS, async ({ values, positionals: [path, ...rest] }) => {
   if (path === undefined || rest.length > 0)
     throw new CliError(tr('请给出一个 Word 文件或存档凭证。', 'Name one Word file or bundle.'), 2)
   const bytes = readBytes(path)

@@ -12,11 +12,11 @@ import { keepingPeriod } from '#shared/writing/period.ts'
 import type { StoredPlan } from '../features/export/exportJob.ts'
 import { planOfFile } from '../features/export/planOfFile.ts'
 import { randomId } from '../store/secrets.ts'
-import { docOf } from '../store/text/apply.ts'
+import { docOfLog } from '../store/text/apply.ts'
 import { GongniError } from './error.ts'
 import type { PlanDocument } from './planDocument.ts'
-import { type FileFacts, readBytes, typedPlanOf } from './reading.ts'
-import { states } from './state.ts'
+import { type FileFacts, readBytes, plainTypedPlan } from './reading.ts'
+import { documentStates } from './state.ts'
 
 const newId = (): BlockId => BlockId.parse(randomId())
 
@@ -41,7 +41,7 @@ function parseAll(operations: readonly unknown[]): OperationRequest[] {
 
 function withOperations(stored: StoredPlan, facts: FileFacts, operations: readonly unknown[]): PlanDocument {
   const requests = parseAll(operations)
-  const doc = docOf(stored.id, stored.updates)
+  const doc = docOfLog(stored.id, stored.updates)
   const written = writeRequests(blocksOfDoc(doc), requests, newId)
   if ('faults' in written) throw refusal(written.faults)
   keepingPeriod(doc, () => applyToDoc(doc, written.change, newId))
@@ -49,15 +49,18 @@ function withOperations(stored: StoredPlan, facts: FileFacts, operations: readon
 }
 
 function createDocument(stored: StoredPlan, text: Text, { omitted, planCount }: FileFacts): PlanDocument {
-  const document = Object.freeze({ plan: typedPlanOf(text), omitted, planCount }) as PlanDocument
-  states.set(document, { stored, apply: (operations) => withOperations(stored, document, operations) })
+  const document = Object.freeze({ plan: plainTypedPlan(text), omitted, planCount }) as PlanDocument
+  documentStates.set(document, {
+    stored,
+    apply: (operations) => withOperations(stored, document, operations),
+  })
   return document
 }
 
-export const findingsOf = ({ id, updates }: StoredPlan): ReportEntry[] =>
-  checkReport(blocksOfDoc(docOf(id, updates)))
+export const checkStoredPlan = ({ id, updates }: StoredPlan): ReportEntry[] =>
+  checkReport(blocksOfDoc(docOfLog(id, updates)))
 
-export async function documentOf(bytes: Uint8Array, name: string): Promise<PlanDocument> {
+export async function documentOfBytes(bytes: Uint8Array, name: string): Promise<PlanDocument> {
   const { text, ...facts } = await readBytes(bytes, name)
   return createDocument(planOfFile(name, text), text, facts)
 }

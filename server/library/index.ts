@@ -2,11 +2,11 @@
 import { checkNode } from './checkNode.ts'
 
 export { Plan } from '#shared/plan/plan.ts'
-export { applyOperations, type Operation } from './applyOperations.ts'
+export { applyOperations, type OperationInput as Operation } from './applyOperations.ts'
 export { checkPlan } from './checkPlan.ts'
 export { GongniError } from './error.ts'
-export { exportPlan } from './exportPlan.ts'
+export { exportDocument as exportPlan } from './exportDocument.ts'
 export type { PlanDocument } from './planDocument.ts'
-export { readDocument, readPlan } from './readDocument.ts'
+export { readDocument, readPlanOfContent as readPlan } from './readDocument.ts'
 
 checkNode(process.versions.node)

@@ -24,15 +24,15 @@ function bytesOf(content: Content): Uint8Array {
 }
 
 /** The typed plan of a text or a file, as `gongni read --json` prints it. Rejects with GongniError. */
-export async function readPlan(content: Content, { name = '' }: ReadOptions = {}): Promise<Plan> {
+export async function readPlanOfContent(content: Content, { name = '' }: ReadOptions = {}): Promise<Plan> {
   const bytes = bytesOf(content)
-  const { readBytes, typedPlanOf } = await import('./reading.ts')
-  return typedPlanOf((await readBytes(bytes, name)).text)
+  const { readBytes, plainTypedPlan } = await import('./reading.ts')
+  return plainTypedPlan((await readBytes(bytes, name)).text)
 }
 
 /** Reads a text or a file for changing and exporting it. Rejects with GongniError. */
 export async function readDocument(content: Content, { name = '' }: ReadOptions = {}): Promise<PlanDocument> {
   const bytes = bytesOf(content)
-  const { documentOf } = await import('./documents.ts')
-  return documentOf(bytes, name)
+  const { documentOfBytes } = await import('./documents.ts')
+  return documentOfBytes(bytes, name)
 }

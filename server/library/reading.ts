@@ -23,5 +23,5 @@ export async function readBytes(bytes: Uint8Array, name: string): Promise<FileFa
 }
 
 /** A plain copy, as JSON would give it: the caller may change it, and the reader shares parts between plans. */
-export const typedPlanOf = ({ front, blocks }: Text): Plan =>
+export const plainTypedPlan = ({ front, blocks }: Text): Plan =>
   JSON.parse(JSON.stringify(withSourceOffsets(readPlan(front, blocks), front, blocks))) as Plan

@@ -9,10 +9,10 @@ type State = {
   apply: (operations: readonly unknown[]) => PlanDocument
 }
 
-export const states = new WeakMap<PlanDocument, State>()
+export const documentStates = new WeakMap<PlanDocument, State>()
 
-export function stateOf(document: PlanDocument): State {
-  const state = states.get(document)
+export function documentStateOf(document: PlanDocument): State {
+  const state = documentStates.get(document)
   if (state !== undefined) return state
   throw new GongniError('invalid-argument', 'Expected a document from readDocument or applyOperations.')
 }

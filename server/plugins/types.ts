@@ -24,7 +24,7 @@ export type ServerPlugin = EventPlugin & {
   /** The paths that take only a token. A program that sends none is asked for it, and not for an Origin. */
   tokenPaths?: readonly string[]
   /** Of `gongni`, by name. It is given the whole list, which a plugin cannot import. */
-  commands?: (plugins: readonly ServerPlugin[]) => Record<string, Command>
+  commands?: (plugins: readonly ServerPlugin[]) => Record<string, CliCommand>
   /** Started once the server listens, and closed when it stops. */
   jobs?: readonly ((deps: Deps, config: Config) => Job)[]
   /** Rows of 等我处理, for those who see all of a committee's plans. */
@@ -43,7 +43,7 @@ export type ServerPlugin = EventPlugin & {
 /** `guesses` counts the wrong secrets of all kinds of link together. */
 export type Routes = (deps: Deps<ServerPlugin>, guesses: FailedAttemptLimiter) => Hono
 
-export type Command = {
+export type CliCommand = {
   usage: string[]
   summary: string
   /** Its module is loaded only when it runs. The result is the exit code. */

@@ -12,7 +12,7 @@ import { SyncRequests } from './sync/syncRequests.ts'
 import { isStateVector } from './validate/validateUpdate.ts'
 
 /** A room's updates and requests that wait for its next batch. */
-export class Inbox {
+export class RoomInbox {
   readonly syncs = new SyncRequests()
   readonly digests = new DigestRequests()
   private frames: PendingFrame[] = []

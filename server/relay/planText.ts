@@ -1,10 +1,10 @@
 import * as Y from 'yjs'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
-import type { View } from '#shared/text/digest.ts'
+import type { DocView } from '#shared/text/digest.ts'
 import { type JobOwner, workerModule } from '../lib/workers/jobs.ts'
 import { type StoredText, type TextStore, updatesOf } from '../store/text/textStore.ts'
 import type * as ReplicaJobs from './replica/replicaJobs.ts'
-import { type Candidate, TextIndex, type Verdict } from './validate/textIndex.ts'
+import { type CandidateUpdate, TextIndex, type UpdateVerdict } from './validate/textIndex.ts'
 
 const runJob = workerModule<typeof ReplicaJobs>(new URL('./replica/replicaJobs.ts', import.meta.url), {
   kind: 'relay',
@@ -31,7 +31,7 @@ function indexOf(stored: StoredText): TextIndex {
  * The text of an open plan: the log up to `seq`, plus the current batch. The main thread has only its index; what
  * needs a replica runs in a worker. Do not change the text or start a job while another job is pending.
  */
-export class PlanText {
+export class RoomText {
   readonly plan: PlanId
   seq: number
   /** Estimated number of log rows after the latest snapshot. */
@@ -86,7 +86,7 @@ export class PlanText {
   }
 
   /** Validates and applies an update on this thread, or returns null if that needs a worker. */
-  validateFast(candidate: Candidate): Verdict | null {
+  validateFast(candidate: CandidateUpdate): UpdateVerdict | null {
     if (candidate.update.byteLength > MAX_FAST_PATH_BYTES || candidate.missed !== undefined) return null
     const verdict = this.index.validate(candidate)
     if (verdict.kind === 'compared') return null
@@ -98,7 +98,7 @@ export class PlanText {
   }
 
   /** Validates and applies the first candidates, at least one. */
-  async validateInWorker(candidates: readonly Candidate[], user: UserId): Promise<Verdict[]> {
+  async validateInWorker(candidates: readonly CandidateUpdate[], user: UserId): Promise<UpdateVerdict[]> {
     const isLarge = candidates.some(({ update }) => update.byteLength > LARGE_UPDATE_BYTES)
     const { verdicts, index } = await this.withReplica(user, (owner, source) =>
       runJob('validate', { ...owner, isLarge }, async () => ({
@@ -113,7 +113,7 @@ export class PlanText {
   }
 
   /** What the first state vectors lack; at least one is served. */
-  diff(vectors: readonly Uint8Array[], user: UserId, view: View = 'whole'): Promise<Uint8Array[]> {
+  diff(vectors: readonly Uint8Array[], user: UserId, view: DocView = 'whole'): Promise<Uint8Array[]> {
     return this.withReplica(user, (owner, source) =>
       runJob('diff', owner, async () => ({ source: await source(), vectors, view })),
     )
@@ -126,7 +126,7 @@ export class PlanText {
     )
   }
 
-  digest(user: UserId, view: View = 'whole'): Promise<Uint8Array> {
+  digest(user: UserId, view: DocView = 'whole'): Promise<Uint8Array> {
     return this.withReplica(user, (owner, source) =>
       runJob('digest', owner, async () => ({ source: await source(), view })),
     )
@@ -147,7 +147,7 @@ export class PlanText {
   /** Runs a job on the cached replica, or on a new one if the worker no longer has it. */
   private async withReplica<T>(
     user: UserId,
-    run: (owner: JobOwner, source: () => Promise<ReplicaJobs.Source>) => Promise<T | null>,
+    run: (owner: JobOwner, source: () => Promise<ReplicaJobs.ReplicaSource>) => Promise<T | null>,
   ): Promise<T> {
     const { plan, replica } = this
     const id = ++lastReplicaId

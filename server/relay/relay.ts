@@ -5,17 +5,17 @@ import { ConnectionLimiter } from '../ops/limits/connectionLimiter.ts'
 import { DiskQuota } from '../ops/limits/diskQuota.ts'
 import { DownloadQuota } from '../ops/limits/downloadQuota.ts'
 import type { RelayMetrics } from '../ops/relayMetrics.ts'
-import { COMPACT_INTERVAL_MS, IDLE_TAIL_ROWS, isDue } from '../store/compaction/compactor.ts'
+import { COMPACT_INTERVAL_MS, IDLE_TAIL_ROWS, needsCompacting } from '../store/compaction/compactor.ts'
 import { isTokenSession } from '../store/people/tokenSession.ts'
 import type { TextStore } from '../store/text/textStore.ts'
 import { AccessWatcher } from './accessWatcher.ts'
 import { Awareness } from './awareness/awareness.ts'
 import type { RecordPush } from './broadcastBatcher.ts'
-import { closeRevoked, type Connection, MOVING_CLOSE, type Person } from './connection/connection.ts'
+import { closeRevoked, type Connection, MOVING_CLOSE, type ConnectedUser } from './connection/connection.ts'
 import type { Quotas } from './connection/connectionState.ts'
 import { GroupCommit } from './groupCommit.ts'
 import type { ConnectPeers, Peers } from './peers.ts'
-import { PlanText } from './planText.ts'
+import { RoomText } from './planText.ts'
 import { Room } from './room.ts'
 
 export type RelayDeps = {
@@ -124,7 +124,7 @@ export class Relay {
   }
 
   /** Shared by all connections of the user. */
-  private quotasFor({ user, session }: Person): Quotas {
+  private quotasFor({ user, session }: ConnectedUser): Quotas {
     return {
       disk: this.diskQuota.forUser(user.id, session),
       download: this.downloadQuota.forUser(user.id, session),
@@ -132,7 +132,7 @@ export class Relay {
   }
 
   /** Shared by all sockets of the user. */
-  backpressureFor({ user, session }: Person): Backpressure {
+  backpressureFor({ user, session }: ConnectedUser): Backpressure {
     const whenValidated = (call: () => void): void => {
       if (!this.stopped) this.commits.whenValidated(call)
     }
@@ -187,7 +187,7 @@ export class Relay {
 
   private async load(plan: PlanId): Promise<Room> {
     const { store, now, onFault } = this.deps
-    const text = new PlanText(plan, await store.load(plan), store)
+    const text = new RoomText(plan, await store.load(plan), store)
     const awareness = new Awareness<Connection>(now, (client, callback) => {
       store.clientOwner(plan, client).then(callback, onFault)
     })
@@ -215,7 +215,7 @@ export class Relay {
     const { text } = room
     const at = this.deps.now()
     // The system clock may have been set back.
-    if (Math.abs(at - text.compactedAt) < COMPACT_INTERVAL_MS || !isDue(text.tail, text.seq)) return
+    if (Math.abs(at - text.compactedAt) < COMPACT_INTERVAL_MS || !needsCompacting(text.tail, text.seq)) return
     this.deps.compactor.compact(room.plan)
     text.tail = 0
     text.compactedAt = at

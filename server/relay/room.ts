@@ -27,8 +27,8 @@ import {
   sendAccess,
 } from './connection/connectionState.ts'
 import type { Sent } from './connection/stockCopy.ts'
-import { Inbox } from './inbox.ts'
-import type { PlanText } from './planText.ts'
+import { RoomInbox } from './inbox.ts'
+import type { RoomText } from './planText.ts'
 import { mergeTail } from './sync/fullSync.ts'
 import { ReaderFeed } from './sync/readerFeed.ts'
 
@@ -42,8 +42,8 @@ import { ReaderFeed } from './sync/readerFeed.ts'
 export class Room {
   readonly plan: PlanId
   readonly awareness: Awareness<Connection>
-  readonly text: PlanText
-  readonly inbox = new Inbox()
+  readonly text: RoomText
+  readonly inbox = new RoomInbox()
   closed = false
   metrics: RelayMetrics | null = null
   /** Called after this relay appended to the log. */
@@ -61,7 +61,7 @@ export class Room {
   private guard: WriteGuard | null = null
   private readonly schedule: () => void
 
-  constructor(text: PlanText, schedule: () => void, awareness: Awareness<Connection>) {
+  constructor(text: RoomText, schedule: () => void, awareness: Awareness<Connection>) {
     this.plan = text.plan
     this.text = text
     this.schedule = schedule

@@ -10,7 +10,7 @@ export const installationOf = (signingKey: string): string =>
   hash('sha256', publicKeyOf(signingKey)).slice(0, 32)
 
 /** Facts about the installation. */
-export class Meta extends Repository {
+export class InstallationMeta extends Repository {
   /** The installation's id. A restore and `gongni move` keep it; a committee's archive does not. */
   async installation(): Promise<string> {
     return installationOf(await this.ensureSigningKey())

@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { Mutex } from '../lib/mutex.ts'
 
 /** A transaction, a savepoint, or the root outside both. */
-export class Scope {
+export class TransactionScope {
   /** Held for as long as a child scope is open on the same connection. */
   readonly mutex = new Mutex()
   readonly afterCommit: (() => void)[] = []
@@ -11,8 +11,8 @@ export class Scope {
 
 /** Tracks the scope of each async context, so that callers pass no transaction handle. */
 export abstract class ScopedDatabase {
-  protected readonly root = new Scope()
-  private readonly context = new AsyncLocalStorage<Scope>()
+  protected readonly root = new TransactionScope()
+  private readonly context = new AsyncLocalStorage<TransactionScope>()
 
   detached<T>(work: () => T): T {
     return this.context.getStore() === undefined ? work() : this.context.run(this.root, work)
@@ -24,14 +24,14 @@ export abstract class ScopedDatabase {
     else scope.afterCommit.push(callback)
   }
 
-  protected scope(): Scope {
+  protected scope(): TransactionScope {
     const scope = this.context.getStore() ?? this.root
     // Otherwise a task that outlives a rolled-back transaction would commit its remaining writes.
     if (scope.hasEnded) throw new Error('the transaction has already ended')
     return scope
   }
 
-  protected async within<T>(scope: Scope, work: () => Promise<T>): Promise<T> {
+  protected async within<T>(scope: TransactionScope, work: () => Promise<T>): Promise<T> {
     try {
       return await this.context.run(scope, work)
     } finally {

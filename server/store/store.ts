@@ -8,8 +8,8 @@ import { Federations } from './federation/federations.ts'
 import { Submissions } from './federation/submissions.ts'
 import { Files } from './files/files.ts'
 import { AutoVersions } from './history/autoVersions.ts'
-import { Versions } from './history/versions.ts'
-import { Meta } from './meta.ts'
+import { VersionStore } from './history/versions.ts'
+import { InstallationMeta } from './meta.ts'
 import { ApiTokens } from './people/apiTokens.ts'
 import { CalendarFeeds } from './people/calendarFeeds.ts'
 import { Committees } from './people/committees.ts'
@@ -18,13 +18,13 @@ import { Invites } from './people/invites.ts'
 import { JoinRequests } from './people/joinRequests.ts'
 import { LoginLinks } from './people/loginLinks.ts'
 import { Members } from './people/members.ts'
-import { Moves } from './people/moves.ts'
+import { ServerMoves } from './people/moves.ts'
 import { OpenLinks } from './people/openLinks.ts'
 import { Permissions } from './people/permissions.ts'
 import { Sessions } from './people/sessions.ts'
 import { Shares } from './people/shares.ts'
 import { StartLinks } from './people/startLinks.ts'
-import { Journal } from './record/journal.ts'
+import { JournalStore } from './record/journal.ts'
 import { RobotOutbox } from './reminders/robotOutbox.ts'
 import { Robots } from './reminders/robots.ts'
 import { Templates } from './templates/templates.ts'
@@ -40,13 +40,13 @@ import type { Verification } from './verify/types.ts'
 
 /** All repositories over one database. See docs/develop/server.md. */
 export class Store {
-  readonly meta: Meta
+  readonly meta: InstallationMeta
   readonly committees: Committees
   readonly federationInvites: FederationInvites
   readonly federations: Federations
   readonly submissions: Submissions
   readonly members: Members
-  readonly moves: Moves
+  readonly moves: ServerMoves
   readonly sessions: Sessions
   readonly devices: Devices
   readonly shares: Shares
@@ -63,9 +63,9 @@ export class Store {
   readonly log: UpdateLog
   readonly texts: Texts
   readonly clientIds: ClientIds
-  readonly versions: Versions
+  readonly versions: VersionStore
   readonly autoVersions: AutoVersions
-  readonly journal: Journal
+  readonly journal: JournalStore
   readonly frozenTexts: FrozenTexts
   readonly baselines: Baselines
   readonly syncTimes: SyncTimes
@@ -81,13 +81,13 @@ export class Store {
   constructor(db: Database, limits: Limits = DEFAULT_LIMITS) {
     this.db = db
     this.maintenance = db.maintenance
-    this.meta = new Meta(db)
+    this.meta = new InstallationMeta(db)
     this.committees = new Committees(db)
     this.federationInvites = new FederationInvites(db)
     this.federations = new Federations(db)
     this.submissions = new Submissions(db)
     this.members = new Members(db)
-    this.moves = new Moves(db)
+    this.moves = new ServerMoves(db)
     this.sessions = new Sessions(db)
     this.devices = new Devices(db)
     this.shares = new Shares(db)
@@ -99,7 +99,7 @@ export class Store {
     this.apiTokens = new ApiTokens(db)
     this.calendarFeeds = new CalendarFeeds(db)
     this.permissions = new Permissions(db)
-    this.journal = new Journal(db)
+    this.journal = new JournalStore(db)
     this.frozenTexts = new FrozenTexts(db)
     this.baselines = new Baselines(db)
     this.syncTimes = new SyncTimes(db)
@@ -111,7 +111,7 @@ export class Store {
     this.plans = new Plans(db, this.log)
     this.planSummaries = new PlanSummaries(db)
     this.clientIds = new ClientIds(db, limits)
-    this.versions = new Versions(db, this.log)
+    this.versions = new VersionStore(db, this.log)
     this.autoVersions = new AutoVersions(this.log, this.versions)
     this.texts = new Texts(db, this.log, this.versions)
     const appender = new Appender(db, this)

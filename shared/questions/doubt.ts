@@ -1,13 +1,13 @@
 /** Asks about a value that can be read in several ways: 完成调研35项 may be 3—5项. */
 import { readingDecision } from '#shared/plan/decisions/parts.ts'
-import type { Entry } from '#shared/reading/budget/total.ts'
+import type { BudgetEntry } from '#shared/reading/budget/total.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
 import { choicesOf } from './choices.ts'
 import { entryPlace } from './entryPlace.ts'
-import { type Answer, confirming, type QuestionOf } from './question.ts'
+import { type QuestionAnswer, confirming, type QuestionOf } from './question.ts'
 
 /** A second date in a sentence is seldom the row's own, and work.ts asks about a reworded line. */
-export const hasOpenDoubt = ({ doubt }: Entry): boolean =>
+export const hasOpenDoubt = ({ doubt }: BudgetEntry): boolean =>
   doubt !== null && doubt.reason !== 'two-dates' && doubt.reason !== 'reworded'
 
 /** The answer about one of the undecided `sums` settles its row's doubt about it too. */
@@ -21,5 +21,5 @@ export function doubtQuestions(
     .map((row) => ({ kind: 'doubt', ...entryPlace(row), choices: choicesOf(row.entry) }))
 }
 
-export const doubtAnswers = ({ entry, choices }: QuestionOf<'doubt'>): Answer[] =>
+export const doubtAnswers = ({ entry, choices }: QuestionOf<'doubt'>): QuestionAnswer[] =>
   choices ? [] : [{ name: 'asShown', change: confirming(readingDecision(entry)) }]

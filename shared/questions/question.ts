@@ -2,7 +2,7 @@
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Amount, LeftOutSum, Plan, Sum } from '#shared/plan/plan.ts'
-import type { Entry } from '#shared/reading/budget/total.ts'
+import type { BudgetEntry } from '#shared/reading/budget/total.ts'
 import type { Span } from '#shared/reading/reader/text.ts'
 import type { Change } from '#shared/writing/change/change.ts'
 import type { EntryRef, Operation } from '#shared/writing/operations.ts'
@@ -12,7 +12,7 @@ import type { EntryQuestion } from './choices.ts'
 
 export type ReadPlan = { plan: Plan; blocks: readonly Block[]; front?: Front | undefined }
 
-export type Place = {
+export type QuestionPlace = {
   block: BlockId
   start: number
   /** The words to show. */
@@ -22,8 +22,8 @@ export type Place = {
 }
 
 /** `figure` is where the sum stands in `quote`. */
-export type SumPlace = Place & { sum: Sum; figure: Span }
-export type EntryPlace = Place & { entry: Entry; ref: EntryRef }
+export type SumPlace = QuestionPlace & { sum: Sum; figure: Span }
+export type EntryPlace = QuestionPlace & { entry: BudgetEntry; ref: EntryRef }
 
 export type Question =
   /** Whether a sum counts. */
@@ -32,7 +32,7 @@ export type Question =
       sum: LeftOutSum
       /** The row that would have it as its budget, and the reader's doubt about that budget. */
       budgetOf: EntryRef | null
-      doubt: Entry['doubt']
+      doubt: BudgetEntry['doubt']
       /** The words beside it may name a currency that the reader does not know. */
       isForeign: boolean
     })
@@ -43,7 +43,7 @@ export type Question =
       kept: { as: 'stated' | 'subtotal' } | { decision: Decision }
     })
   /** Whether the costs include the budgets of the goals and items. */
-  | (Place & { kind: 'combination' })
+  | (QuestionPlace & { kind: 'combination' })
   /** Whether a row is the one that she had dropped. */
   | (EntryPlace & { kind: 'work' })
   /** Which reading of a row's words holds. Without `choices`, she confirms the row or corrects it. */
@@ -52,7 +52,7 @@ export type Question =
 export type QuestionOf<Kind extends Question['kind']> = Extract<Question, { kind: Kind }>
 
 /** One undo step. It is a `change` where no operation covers it. `words` are those that it writes. */
-export type Answer = {
+export type QuestionAnswer = {
   name: 'drop' | 'keepRow' | 'asShown' | 'keepTotal' | 'correctTotal' | 'rewrite'
   words?: string
 } & ({ operation: Operation } | { change: Change })

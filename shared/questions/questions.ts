@@ -4,7 +4,7 @@ import { type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { combinationQuestions } from './combination.ts'
 import { doubtAnswers, doubtQuestions } from './doubt.ts'
-import type { Answer, Question, ReadPlan } from './question.ts'
+import type { QuestionAnswer, Question, ReadPlan } from './question.ts'
 import { sumAnswers, sumQuestions } from './sum.ts'
 import { inOrder } from './sumPlaces.ts'
 import { workAnswers, workQuestions } from './work.ts'
@@ -27,7 +27,7 @@ export function openQuestions(
 }
 
 /** The answers that take one press. The sum menu, a doubt's choices and the table's head have the others. */
-export function answersTo(question: Question, text: ReadText): Answer[] {
+export function answersTo(question: Question, text: ReadText): QuestionAnswer[] {
   switch (question.kind) {
     case 'work':
       return workAnswers(question)

@@ -14,13 +14,13 @@ import { QUESTION_WORDS } from './words.ts'
 export type ReportEntry = { kind: string; message: string; quote: string; block: BlockId }
 
 /** What the server knows of a plan beside its text. */
-export type PlanFacts = { members: readonly string[]; isFrozen: boolean }
+export type CheckFacts = { members: readonly string[]; isFrozen: boolean }
 
 /** One entry for each place, in the order of the text. The sentences are in the plan's language by default. */
 export function checkReport(
   text: { front: Front; blocks: readonly Block[] },
   language?: Plan['lang'],
-  stored?: PlanFacts & { doc: Y.Doc },
+  stored?: CheckFacts & { doc: Y.Doc },
 ): ReportEntry[] {
   const { plan, front, contradictions, ...found } = checkText(text, stored?.doc, stored?.members)
   const { overspending, questions, findings, proofs } = placesToCheck(
@@ -45,5 +45,5 @@ export function checkReport(
     .toSorted((a, b) => (order.get(a.block) ?? 0) - (order.get(b.block) ?? 0))
 }
 
-export const checkDoc = (doc: Y.Doc, facts: PlanFacts, lang?: Plan['lang']): ReportEntry[] =>
+export const checkDoc = (doc: Y.Doc, facts: CheckFacts, lang?: Plan['lang']): ReportEntry[] =>
   checkReport(blocksOfDoc(doc), lang, { ...facts, doc })

@@ -4,8 +4,8 @@ import { isDoubtful } from '#shared/reading/reader/entries.ts'
 import { mayBeForeign } from '#shared/reading/reader/sums.ts'
 import type { TaskRow, TaskTable } from '#shared/reading/table/table.ts'
 import { entryPlace } from './entryPlace.ts'
-import type { Answer, QuestionOf, ReadPlan, SumPlace } from './question.ts'
-import { inOrder, lineOf, placeSums } from './sumPlaces.ts'
+import type { QuestionAnswer, QuestionOf, ReadPlan, SumPlace } from './question.ts'
+import { inOrder, tableLineKey, placeSums } from './sumPlaces.ts'
 
 /** The row whose budget each sum would be. The sum is in the row's block or table row, or in a line below. */
 function rowsOfBudgets(
@@ -22,7 +22,7 @@ function rowsOfBudgets(
   )
   const taken = new Set<TaskRow>()
   let nearest: TaskRow[] = []
-  for (const line of Map.groupBy(blocks, lineOf).values()) {
+  for (const line of Map.groupBy(blocks, tableLineKey).values()) {
     const own = line.flatMap(({ id }) => uncounted.get(id) ?? [])
     if (own.length > 0) nearest = own
     for (const sum of line.flatMap(({ id }) => sums.get(id) ?? [])) {
@@ -62,7 +62,7 @@ export function sumQuestions(text: ReadPlan, table: TaskTable): QuestionOf<'sum'
 }
 
 /** A budget that lost its dash may be a range: 600010000元. The sum menu has the other answers. */
-export function sumAnswers({ budgetOf: entry, doubt }: QuestionOf<'sum'>): Answer[] {
+export function sumAnswers({ budgetOf: entry, doubt }: QuestionOf<'sum'>): QuestionAnswer[] {
   if (entry === null || doubt?.reason !== 'glued') return []
   return doubt.readings.slice(1).map((budget) => ({
     name: 'rewrite',

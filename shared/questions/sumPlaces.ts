@@ -20,7 +20,7 @@ const MAX_SENTENCE = 60
 const spanOf = ({ start, quote }: Sum): Span => ({ start, end: start + quote.length })
 
 /** Equal for the cells of one row of a table in the text. */
-export const lineOf = ({ id, cell }: Block): string => (cell ? `${cell.table} ${cell.row}` : id)
+export const tableLineKey = ({ id, cell }: Block): string => (cell ? `${cell.table} ${cell.row}` : id)
 
 const clausesIn = memoizeWeak(({ text }: LiveBlock) => ({
   sentence: clausesOf(text, 'sentence'),
@@ -65,7 +65,7 @@ export function placeSums<T extends Sum>(
 ): (SumPlace & { sum: T })[] {
   if (sums.length === 0) return []
   const live = new Map(withoutStruck(blocks).map((block) => [block.id, block]))
-  const lines = new Map(blocks.map((block) => [block.id, lineOf(block)]))
+  const lines = new Map(blocks.map((block) => [block.id, tableLineKey(block)]))
   const rows = Map.groupBy(
     [
       ...table.rows.map(({ key, block, entry: { start, quote } }) => ({ key, block, start, quote })),

@@ -3,14 +3,14 @@ import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { readingDecision } from '#shared/plan/decisions/parts.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
 import { entryPlace } from './entryPlace.ts'
-import { type Answer, confirming, type QuestionOf } from './question.ts'
+import { type QuestionAnswer, confirming, type QuestionOf } from './question.ts'
 
 export const workQuestions = ({ rows }: TaskTable): QuestionOf<'work'>[] =>
   rows
     .filter(({ entry }) => entry.doubt?.reason === 'reworded' && !isMarked(entry))
     .map((row) => ({ kind: 'work', ...entryPlace(row) }))
 
-export const workAnswers = ({ entry, ref }: QuestionOf<'work'>): Answer[] => [
+export const workAnswers = ({ entry, ref }: QuestionOf<'work'>): QuestionAnswer[] => [
   { name: 'drop', operation: { type: 'drop', entry: ref } },
   { name: 'keepRow', change: confirming(readingDecision(entry)) },
 ]

@@ -1,6 +1,6 @@
 /** Asks about a total that its parts do not add up to, and about the wrong result of a working: 20张×40元=900元. */
 import type { Sum } from '#shared/plan/plan.ts'
-import { areWordsRight, type Quoted, wordsDecision } from '#shared/plan/decisions/parts.ts'
+import { areWordsRight, type QuotedPart, wordsDecision } from '#shared/plan/decisions/parts.ts'
 import { wrongTotals } from '#shared/reading/budget/total.ts'
 import { lineSums } from '#shared/reading/reader/sums.ts'
 import { withoutStruck } from '#shared/reading/reader/text.ts'
@@ -9,14 +9,14 @@ import type { TaskTable } from '#shared/reading/table/table.ts'
 import { balanceEdit } from '#shared/writing/costs/balance.ts'
 import { withValue } from '#shared/writing/costs/costWords.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
-import { type Answer, confirming, type QuestionOf, type ReadPlan } from './question.ts'
+import { type QuestionAnswer, confirming, type QuestionOf, type ReadPlan } from './question.ts'
 import { placeSums } from './sumPlaces.ts'
 
 type WrongTotal = QuestionOf<'wrong-total'>
 type Mismatch = Pick<WrongTotal, 'sum' | 'parts' | 'kept'>
 
 /** Deciding that a sum counts says nothing about its arithmetic, so that has its own decision. */
-const workingWords = (working: Sum): Quoted => ({ ...working, metric: 'working' })
+const workingWords = (working: Sum): QuotedPart => ({ ...working, metric: 'working' })
 
 /** Only a counted sum can make the total wrong. */
 function wrongWorkings({ blocks, front }: ReadPlan, { rows, costs }: TaskTable): Mismatch[] {
@@ -52,8 +52,8 @@ export function wrongTotalQuestions(text: ReadPlan, table: TaskTable): WrongTota
   })
 }
 
-export function wrongTotalAnswers({ block, sum, parts, kept }: WrongTotal, read: ReadText): Answer[] {
-  const keep: Answer =
+export function wrongTotalAnswers({ block, sum, parts, kept }: WrongTotal, read: ReadText): QuestionAnswer[] {
+  const keep: QuestionAnswer =
     'decision' in kept
       ? { name: 'keepTotal', change: confirming(kept.decision) }
       : { name: 'keepTotal', operation: { type: 'sum', sum, as: kept.as } }

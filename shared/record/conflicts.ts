@@ -7,8 +7,8 @@ import { mayWrite } from './permissions.ts'
 import { checkPermission, type Subject } from './subject.ts'
 
 /** Which version of a conflict wins: the later one (`ours`), or the one in the text. */
-export const Choice = z.enum(['ours', 'theirs'])
-export type Choice = z.infer<typeof Choice>
+export const ConflictChoice = z.enum(['ours', 'theirs'])
+export type ConflictChoice = z.infer<typeof ConflictChoice>
 
 const ConflictEvent = z.discriminatedUnion('kind', [
   z.object({
@@ -17,7 +17,7 @@ const ConflictEvent = z.discriminatedUnion('kind', [
     /** The owners of `conflict.clients`. Set by the server, whatever the client sent. */
     theirsBy: z.array(UserId).max(MAX_CLIENTS),
   }),
-  z.object({ kind: z.literal('conflict-decided'), event: EventId, choice: Choice }),
+  z.object({ kind: z.literal('conflict-decided'), event: EventId, choice: ConflictChoice }),
 ])
 
 /** Two edits that cannot both hold (同时修改), until a writer decides. The text has the version `theirs`. */

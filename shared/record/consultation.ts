@@ -13,25 +13,22 @@ import type { ThreadOutcome } from './threadOutcomes.ts'
 export const MAX_THREADS_PER_ANSWER = 500
 
 /** 采纳, 部分采纳, 不采纳. */
-export const Decision = z.enum(['accepted', 'partly-accepted', 'rejected'])
-export type Decision = z.infer<typeof Decision>
+export const CommentDecision = z.enum(['accepted', 'partly-accepted', 'rejected'])
+export type CommentDecision = z.infer<typeof CommentDecision>
 
-export const OmitsReplies = z
-  .literal(true)
-  .optional()
-  .meta({
-    readOnly: true,
-    description:
-      'Set by the server. Papers print only this answer’s own reason; for a stored answer without it, they add the thread’s replies.',
-  })
+export const OmitsReplies = z.literal(true).optional().meta({
+  readOnly: true,
+  description:
+    'Set by the server. Papers print only this answer’s own reason; for a stored answer without it, they add the thread’s replies.',
+})
 
 /** The last day as it is shown, and when it ends in the chair's time zone. */
-const Deadline = z.object({ date: z.iso.date(), closesAt: z.int() })
-export type Deadline = z.infer<typeof Deadline>
+const ConsultationDeadline = z.object({ date: z.iso.date(), closesAt: z.int() })
+export type ConsultationDeadline = z.infer<typeof ConsultationDeadline>
 
 const ConsultationEvent = z.discriminatedUnion('kind', [
   // During a consultation, this changes the deadline.
-  z.object({ kind: z.literal('consultation-opened'), deadline: Deadline }),
+  z.object({ kind: z.literal('consultation-opened'), deadline: ConsultationDeadline }),
   z.object({ kind: z.literal('consultation-read') }),
   // A reader followed the consultation's link.
   z.object({ kind: z.literal('consultation-joined') }),
@@ -41,7 +38,7 @@ const ConsultationEvent = z.discriminatedUnion('kind', [
     .object({
       kind: z.literal('comments-answered'),
       threads: z.array(EventId).min(1).max(MAX_THREADS_PER_ANSWER),
-      decision: Decision,
+      decision: CommentDecision,
       /** The reason. */
       text: z.string().trim().max(MAX_COMMENT_LENGTH),
       omitsReplies: OmitsReplies,
@@ -52,8 +49,8 @@ const ConsultationEvent = z.discriminatedUnion('kind', [
     }),
 ])
 
-export type Answer = {
-  decision: Decision
+export type ConsultationAnswer = {
+  decision: CommentDecision
   text: string
   author: UserId
   at: number | null
@@ -61,14 +58,14 @@ export type Answer = {
 }
 
 /** What the papers say was decided about a thread; null if nothing. */
-export const decisionOn = (
+export const threadDecision = (
   { outcome }: { outcome?: ThreadOutcome },
-  answer: Pick<Answer, 'decision'> | undefined,
-): Decision | null => answer?.decision ?? (outcome === 'declined' ? 'rejected' : null)
+  answer: Pick<ConsultationAnswer, 'decision'> | undefined,
+): CommentDecision | null => answer?.decision ?? (outcome === 'declined' ? 'rejected' : null)
 
 export type Consultation = {
   /** Of the latest consultation; null if a plain `stage` event opened it. */
-  deadline: Deadline | null
+  deadline: ConsultationDeadline | null
   /** When it was opened, or its deadline last changed. */
   announcedAt: number | null
   /** Who has opened the plan or acted on it during the latest consultation. */
@@ -84,7 +81,7 @@ export type Consultation = {
   /** The first meeting after it began. One that is recorded afterwards may have been held before it was ended. */
   heldOn: { round: EventId; date: string } | null
   /** By thread. An accepted suggestion counts as an answer. */
-  answers: ReadonlyMap<EventId, Answer>
+  answers: ReadonlyMap<EventId, ConsultationAnswer>
   /** By round: the answers when its text was frozen. They may change after it has failed. */
   answersAt: ReadonlyMap<EventId, Consultation['answers']>
 }
@@ -105,17 +102,20 @@ export const roleIn = ({ joined }: Consultation, user: UserId, role: Role): Role
 const LATEST_ZONE_MS = DAY_MS / 2
 
 /** The chair's date at a time. The deadline, which is a midnight there, tells her time zone. */
-function dayOf(at: number, deadline: Deadline | null): string {
+function dayOf(at: number, deadline: ConsultationDeadline | null): string {
   if (deadline === null) return isoDate(dayAt(at - LATEST_ZONE_MS))
   const daysToClose = dayNumber(parseDate(deadline.date)) + 1 - dayNumber(dayAt(0))
   return isoDate(dayAt(at + daysToClose * DAY_MS - deadline.closesAt))
 }
 
 /** An answer in the outbox gets `omitsReplies` when it reaches the server. */
-const omitted = (body: Pick<Answer, 'omitsReplies'>, at: number | null): Pick<Answer, 'omitsReplies'> =>
+const omitted = (
+  body: Pick<ConsultationAnswer, 'omitsReplies'>,
+  at: number | null,
+): Pick<ConsultationAnswer, 'omitsReplies'> =>
   body.omitsReplies || at === null ? { omitsReplies: true } : {}
 
-const restarted = (at: number | null, deadline: Deadline | null, rounds: number) => ({
+const restarted = (at: number | null, deadline: ConsultationDeadline | null, rounds: number) => ({
   deadline: null,
   announcedAt: at,
   began: at === null ? null : { day: dayOf(at, deadline), rounds },

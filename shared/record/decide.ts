@@ -1,4 +1,4 @@
-import { codeOf, type RefusalCode, type Rejection } from '#shared/plan/validation/refusals.ts'
+import { refusalCodeOf, type RefusalCode, type Rejection } from '#shared/plan/validation/refusals.ts'
 import { roleIn } from './consultation.ts'
 import type { KindRules, Proposal } from './subject.ts'
 import { type PlanState, subjects } from './subjects.ts'
@@ -25,5 +25,5 @@ export function rejectionOf(state: PlanState, event: Proposal): Rejection | null
 /** The same, as a code. */
 export function decide(state: PlanState, event: Proposal): RefusalCode | null {
   const rejection = rejectionOf(state, event)
-  return rejection && codeOf(rejection)
+  return rejection && refusalCodeOf(rejection)
 }

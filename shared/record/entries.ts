@@ -27,10 +27,10 @@ export const erasureIn = ({ body }: { body: unknown }): z.infer<typeof Erase> | 
   hasKind(body, 'erase') ? Erase.safeParse(body).data : undefined
 
 /** `kind` is null once erased. */
-export type Entry = { author: UserId; kind: string | null }
+export type RecordEntry = { author: UserId; kind: string | null }
 
 /** An index of all events, for rules that refer to an earlier one. */
-export const entries: Subject<ReadonlyMap<EventId, Entry>, typeof Erase> = {
+export const entries: Subject<ReadonlyMap<EventId, RecordEntry>, typeof Erase> = {
   schema: Erase,
   initial: new Map(),
   kinds: {

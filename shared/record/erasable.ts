@@ -4,9 +4,9 @@ import { roundsOf, wasAdopted } from './adoption/rounds.ts'
 import { rulesOf } from './decide.ts'
 import { filesAt, textsAt } from './fieldPaths.ts'
 import type { Role } from './roles.ts'
-import type { ErasableFields, EventKind, PlanEvent, PlanEventBody } from './subject.ts'
+import type { ErasableFields, EventKind, PlanEvent, SubjectEventBody } from './subject.ts'
 
-export type Version = PlanEvent & { body: PlanEventBody; fields: ErasableFields }
+export type ErasableVersion = PlanEvent & { body: SubjectEventBody; fields: ErasableFields }
 
 /** Something that a person wrote, with every later version of it. `key` is the first event's id, or its `versionOf`. */
 export type ErasableItem = {
@@ -14,7 +14,7 @@ export type ErasableItem = {
   kind: EventKind
   /** Erased with an `erase` event; otherwise field by field, with `content-erased`. */
   isWhole: boolean
-  versions: Version[]
+  versions: ErasableVersion[]
 }
 
 const REMARK: ErasableFields = {
@@ -41,7 +41,7 @@ export function erasableItems(events: readonly PlanEvent[]): Map<string, Erasabl
 }
 
 /** The versions that a person may erase: their own, and all of what they began. The chair may erase any (RULES J8). */
-export function versionsFor({ key, versions }: ErasableItem, user: UserId, role: Role): Version[] {
+export function versionsFor({ key, versions }: ErasableItem, user: UserId, role: Role): ErasableVersion[] {
   const began = versions.some(({ id, author }) => id === key && author === user)
   return role === 'chair' || began ? versions : versions.filter(({ author }) => author === user)
 }
@@ -52,7 +52,7 @@ export type Content = { texts: { field: string; values: string[] }[]; files: Att
 export const ERASED_TEXT = '—'
 
 /** What these versions hold, newest first and without repeats. */
-export function contentOf(versions: readonly Version[]): Content {
+export function erasableContentOf(versions: readonly ErasableVersion[]): Content {
   const texts = new Map<string, Set<string>>()
   const files = new Map<string, Attachment>()
   for (const { body, fields } of versions.toReversed()) {

@@ -24,7 +24,7 @@ export function canonical(value: unknown): string {
   return JSON.stringify(value)
 }
 
-export type Stamp = {
+export type ChainedStamp = {
   scope: string
   seq: number
   id: string
@@ -35,10 +35,10 @@ export type Stamp = {
 
 const payloadText = (salt: string, body: unknown): string => `${salt}\n${canonical(body)}`
 
-const stampText = (previous: string, stamp: Stamp): string => `${previous}\n${canonical(stamp)}`
+const stampText = (previous: string, stamp: ChainedStamp): string => `${previous}\n${canonical(stamp)}`
 
 /** An event as a journal holds it; body and salt are null once erased. */
-export type Stamped = Omit<Stamp, 'scope'> & { body: unknown; salt: string | null; hash: string }
+export type Stamped = Omit<ChainedStamp, 'scope'> & { body: unknown; salt: string | null; hash: string }
 
 /** Stamps an event as the next one of its journal. `salt` is 128 random bits; `last` is null for the first event. */
 export function stamp(
@@ -83,7 +83,7 @@ export async function firstBroken(
  * The events in `withheld`, by number, need none.
  * Detecting truncation needs a later hash from elsewhere.
  */
-export async function verify(
+export async function firstInvalidEvent(
   scope: string,
   events: readonly Stamped[],
   sha256: Sha256<string | Promise<string>>,
@@ -93,7 +93,7 @@ export async function verify(
   return (await firstBroken(scope, events, sha256)) ?? firstUnexplained(events, byAuthorsOnly, withheld)
 }
 
-/** The second check of `verify`: the number of the first event whose body is missing without an erasure, or null. */
+/** For `firstInvalidEvent`: the number of the first event whose body is missing without an erasure, or null. */
 export function firstUnexplained(
   events: readonly Stamped[],
   byAuthorsOnly: boolean,

@@ -60,7 +60,7 @@ function rowsOf(body: PlanEventBody): string[] {
   return 'row' in body ? [body.row] : []
 }
 
-export function factsOf(body: PlanEventBody): LostFacts {
+export function lostFactsOf(body: PlanEventBody): LostFacts {
   const rows = rowsOf(body)
   const fields = 'content' in body ? body.content : body.kind === 'row-added' ? body.goal : body
   return { ...LostFacts.safeParse(fields).data, ...(rows.length > 0 && { rows }) }

@@ -1,10 +1,10 @@
 import { z } from 'zod'
 import { EventId, UserId } from '#shared/plan/ids.ts'
 import { Tally, VoteChoice } from './adoption/events.ts'
-import { Outcome } from './adoption/rule.ts'
+import { VoteOutcome } from './adoption/rule.ts'
 import { Erase } from './entries.ts'
 import { ContentErased, MAX_ERASED_AT_ONCE } from './erasures.ts'
-import { Counting, Key, MAX_TICKS, Rating, Status } from './progress/events.ts'
+import { Counting, Key, MAX_TICKS, Rating, WorkStatus } from './progress/events.ts'
 import { Stage } from './roles.ts'
 
 /** What the chair needs to enter a vote, a meeting or a report again. It has no free text, which could not be erased. */
@@ -12,13 +12,13 @@ export const LostFacts = z
   .object({
     voter: UserId,
     choice: VoteChoice,
-    outcome: Outcome,
+    outcome: VoteOutcome,
     stage: Stage,
     tally: Tally.pick({ date: true, present: true, yes: true, no: true, abstain: true }),
     /** The keys of the tracked rows, or of the score sheet's. */
     rows: z.array(Key).max(MAX_TICKS),
     date: z.iso.date(),
-    status: Status,
+    status: WorkStatus,
     rating: Rating,
     counting: Counting.nullable(),
     value: z.number().nullable(),

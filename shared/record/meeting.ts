@@ -9,7 +9,7 @@ import {
   type Tally,
 } from './adoption/events.ts'
 import { currentRound, type Round } from './adoption/rounds.ts'
-import type { Rule } from './adoption/rule.ts'
+import type { VotingRule } from './adoption/rule.ts'
 import { meetingDateFault } from './meetingDates.ts'
 import { mayWrite } from './permissions.ts'
 import type { PlanState, Subject } from './subject.ts'
@@ -69,7 +69,7 @@ export const meeting: Subject<Partial<MeetingDetails>, typeof MeetingPlanned> = 
   },
 }
 
-export type Meeting = MeetingDetails & { rule: Rule; round: Round | null }
+export type Meeting = MeetingDetails & { rule: VotingRule; round: Round | null }
 
 export const methodOf = ({ id, method, tally }: Round): MeetingMethod =>
   method === 'named' ? 'named' : tally?.id === id ? 'held' : 'paper'

@@ -3,7 +3,7 @@ import { dayAt, isoDate } from '#shared/plan/calendar/days.ts'
 import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { currentRound, type Round } from './adoption/rounds.ts'
 import { heldMeetingDates, isWithin } from './dates.ts'
-import type { PlanEventBody, PlanState } from './subject.ts'
+import type { SubjectEventBody, PlanState } from './subject.ts'
 
 type State = Pick<PlanState, 'consultation' | 'meeting' | 'publicity' | 'rounds'>
 
@@ -37,7 +37,7 @@ const noticeFault = (
 ): RefusalCode | null => (date && notice && date < notice ? 'date-before-notice' : null)
 
 /** Why the event would put the meeting's dates in an impossible order, or null. */
-export function meetingDateFault(state: State, body: PlanEventBody, now: number): RefusalCode | null {
+export function meetingDateFault(state: State, body: SubjectEventBody, now: number): RefusalCode | null {
   const current = currentRound(state.rounds)
   const { noticeDate } = state.meeting
   if (body.kind === 'meeting-recorded' || body.kind === 'tally-entered')

@@ -3,13 +3,13 @@ import type { UserId } from '#shared/plan/ids.ts'
 import { yearsBehind } from '#shared/plan/calendar/outdated.ts'
 import type { Period } from '#shared/plan/plan.ts'
 import type { Actor } from './adoption/decide.ts'
-import { currentRound, recordOf, type Round, stuckTellers } from './adoption/rounds.ts'
+import { currentRound, meetingRecordOf, type Round, stuckTellers } from './adoption/rounds.ts'
 import { roleIn, wasConsulted } from './consultation.ts'
 import { unanswered } from './consultation/progress.ts'
 import { mayComment, mayWrite } from './permissions.ts'
 import { acceptsObjections, unansweredObjections } from './publicity.ts'
 import type { Stage } from './roles.ts'
-import { Phase, type Standing, type Status, type StepName } from './standing.ts'
+import { Phase, type Standing, type StandingStatus, type StepName } from './standing.ts'
 import type { PlanState } from './subjects.ts'
 import { listThreads } from './threads.ts'
 import { isAdopted } from './visibility.ts'
@@ -38,7 +38,14 @@ type Context = PlanFacts & Person & { state: PlanState; now: number; isChair: bo
 type Steps = readonly (StepName | false)[]
 
 /** The first available step of `next` leads. No step is offered twice. */
-type Offer = { phase: Phase; status: Status; waiting?: number; next: Steps; beside?: Steps; more?: Steps }
+type Offer = {
+  phase: Phase
+  status: StandingStatus
+  waiting?: number
+  next: Steps
+  beside?: Steps
+  more?: Steps
+}
 
 const toAnswer = ({ state, isWriter }: Context): number =>
   isWriter ? unanswered(listThreads(state.threads)).length : 0
@@ -166,7 +173,7 @@ const assumedLastMonth = (adoptedOn: string | null): string | null =>
 function adopted(context: Context, { end }: Round): Offer {
   const { state, now, isChair, isWriter, isSummary, amendment, period, month } = context
   const { page, objections } = state.publicity
-  const adoption: Status = { kind: 'adopted', date: end?.date ?? null }
+  const adoption: StandingStatus = { kind: 'adopted', date: end?.date ?? null }
   // The server has not accepted the adoption yet.
   if (end === null || end.at === null)
     return { phase: 'publicity', status: adoption, next: ['download'], more: [isWriter && 'materials'] }
@@ -270,7 +277,8 @@ export function nextStep(state: PlanState, person: Person, now: number, facts: P
         ? !wasConsulted(state.consultation)
         : one === 'publicity' && !state.publicity.page,
     )
-  const mayCorrect = roles.isChair && state.rounds.some((round) => recordOf(round) && round.end?.at !== null)
+  const mayCorrect =
+    roles.isChair && state.rounds.some((round) => meetingRecordOf(round) && round.end?.at !== null)
   const [beside, more] = [rest(offer.beside), rest([...(offer.more ?? []), mayCorrect && 'correct'])]
   return { phase, phases, skipped, status, waiting, next, beside, more }
 }

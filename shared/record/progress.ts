@@ -4,7 +4,7 @@ import { faultInReport, ProgressEvent, type ScoreColumn, type DateSpan } from '.
 import { mergeTarget } from './progress/merges.ts'
 import type { ProgressState, Report, RowChange, ScoreCells } from './progress/state.ts'
 import type { Role, Stage } from './roles.ts'
-import type { PlanEventBody, PlanState, Proposal, Subject } from './subject.ts'
+import type { SubjectEventBody, PlanState, Proposal, Subject } from './subject.ts'
 import { isAdopted } from './visibility.ts'
 
 export const isYearOpen = (stage: Stage): boolean => stage === 'adopted' || stage === 'in-force'
@@ -42,7 +42,7 @@ function checkCorrection(state: PlanState, event: Proposal, report: Report | und
 
 const checkSpan = (
   state: PlanState,
-  event: Proposal<PlanEventBody & { span: DateSpan | null }>,
+  event: Proposal<SubjectEventBody & { span: DateSpan | null }>,
 ): Rejection | null => {
   const { span } = event.body
   const isReversed = span !== null && span.first > span.last

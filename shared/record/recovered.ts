@@ -21,10 +21,10 @@ export const LossKind = z.enum([
 export type LossKind = z.infer<typeof LossKind>
 
 /** `count` is of events, or of what the kind names. */
-export const Loss = z.object({ plan: PlanId, kind: LossKind, count: z.int() })
-export type Loss = z.infer<typeof Loss>
+export const RecoveryLoss = z.object({ plan: PlanId, kind: LossKind, count: z.int() })
+export type RecoveryLoss = z.infer<typeof RecoveryLoss>
 
-export const isCut = ({ kind }: Loss): boolean => CutKind.safeParse(kind).success
+export const isCut = ({ kind }: RecoveryLoss): boolean => CutKind.safeParse(kind).success
 
 /** The first event of a committee that was rebuilt from its members' devices. */
 export const Recovered = z.object({
@@ -35,7 +35,7 @@ export const Recovered = z.object({
   holders: z.array(UserId),
   /** What no device ever holds. */
   missing: z.array(z.string()),
-  losses: z.array(Loss),
+  losses: z.array(RecoveryLoss),
   /** The events that lack a body without an erasure, and the rounds that lack their text. */
   gaps: z.array(z.object({ plan: PlanId, bodies: z.array(z.int()), rounds: z.array(EventId) })),
 })

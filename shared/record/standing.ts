@@ -46,7 +46,7 @@ export const StepName = z.enum([
 ])
 export type StepName = z.infer<typeof StepName>
 
-const Status = z.discriminatedUnion('kind', [
+const StandingStatus = z.discriminatedUnion('kind', [
   z.object({ kind: z.enum(['empty', 'drafting', 'amending', 'consulted', 'failed', 'withdrawn']) }),
   z.object({ kind: z.literal('outdated'), lastMonth: z.string() }),
   z.object({
@@ -65,7 +65,7 @@ const Status = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('published'), closesAt: z.int() }),
   z.object({ kind: z.enum(['closed', 'superseded', 'void']) }),
 ])
-export type Status = z.infer<typeof Status>
+export type StandingStatus = z.infer<typeof StandingStatus>
 
 /** Where a plan stands for one person. It is plain data, so a route can return it. */
 export const Standing = z.object({
@@ -74,7 +74,7 @@ export const Standing = z.object({
   phases: z.array(Phase),
   /** Earlier stops that it did not pass through. */
   skipped: z.array(Phase),
-  status: Status,
+  status: StandingStatus,
   /** Comments or objections that wait for this person's answer. */
   waiting: z.int(),
   next: StepName.nullable(),

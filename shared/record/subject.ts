@@ -9,9 +9,9 @@ export interface Registry {}
 type Subjects = Registry['subjects']
 
 export type PlanState = { readonly [Name in keyof Subjects]: Subjects[Name]['initial'] }
-export type PlanEventBody = z.infer<Subjects[keyof Subjects]['schema']>
-export type EventKind = PlanEventBody['kind']
-export type BodyOf<Kind extends EventKind> = PlanEventBody & { kind: Kind }
+export type SubjectEventBody = z.infer<Subjects[keyof Subjects]['schema']>
+export type EventKind = SubjectEventBody['kind']
+export type BodyOf<Kind extends EventKind> = SubjectEventBody & { kind: Kind }
 
 /** An event as reducers see it. */
 export type PlanEvent = {
@@ -20,11 +20,11 @@ export type PlanEvent = {
   /** Server time; null while the event is in the outbox. */
   at: number | null
   /** Null once erased. */
-  body: PlanEventBody | null
+  body: SubjectEventBody | null
 }
 
 /** An event that has not been accepted yet. */
-export type Proposal<Body = PlanEventBody> = {
+export type Proposal<Body = SubjectEventBody> = {
   author: UserId
   role: Role
   guest?: boolean | undefined
@@ -35,7 +35,7 @@ export type Proposal<Body = PlanEventBody> = {
 }
 
 /** The fields that can be erased while the rest of the event stays. They are named by paths: see fieldPaths.ts. */
-export type ErasableFields<Body = PlanEventBody> = {
+export type ErasableFields<Body = SubjectEventBody> = {
   text?: readonly string[]
   /** A list of attachments. */
   files?: string
@@ -46,7 +46,7 @@ export type ErasableFields<Body = PlanEventBody> = {
 type RulesOf = (kind: string) => KindRules | undefined
 
 /** The rules for one kind of event. */
-export type KindRules<Body = PlanEventBody> = {
+export type KindRules<Body = SubjectEventBody> = {
   /** Returns why the event is refused, or null to accept it. */
   decide: (state: PlanState, event: Proposal<Body>, rulesOf: RulesOf) => Rejection | null
   /** Refused when a client posts it. */

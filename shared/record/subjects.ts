@@ -39,4 +39,4 @@ declare module './subject.ts' {
   }
 }
 
-export type { BodyOf, EventKind, PlanEventBody, PlanState } from './subject.ts'
+export type { BodyOf, EventKind, SubjectEventBody, PlanState } from './subject.ts'

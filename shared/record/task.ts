@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { EventId, UserId } from '#shared/plan/ids.ts'
-import { Decision } from './consultation.ts'
+import { CommentDecision } from './consultation.ts'
 
 const inThread = { thread: EventId, author: UserId, at: z.number(), text: z.string() }
 
@@ -11,6 +11,6 @@ export const Task = z.discriminatedUnion('kind', [
   z.object({ kind: z.enum(['conflicts', 'objections']), count: z.number() }),
   z.object({ kind: z.enum(['mention', 'reply']), ...inThread }),
   z.object({ kind: z.literal('returned'), federation: z.string(), text: z.string() }),
-  z.object({ kind: z.literal('answer'), decision: Decision, ...inThread }),
+  z.object({ kind: z.literal('answer'), decision: CommentDecision, ...inThread }),
 ])
 export type Task = z.infer<typeof Task>

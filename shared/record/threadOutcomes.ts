@@ -29,7 +29,7 @@ export const isOwnUnanswered = (thread: Settling, user: UserId): boolean =>
   thread.author === user && thread.outcome === undefined && !(thread.resolved && thread.text === null)
 
 /** Mutates the thread. An erased one takes its outcome from the erasure alone, so that a replay without its words agrees. */
-export function settle(thread: Settling, outcome: ThreadOutcome | undefined): void {
+export function settleThread(thread: Settling, outcome: ThreadOutcome | undefined): void {
   thread.resolved = true
   if (outcome !== undefined && thread.text !== null) thread.outcome = outcome
 }

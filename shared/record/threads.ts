@@ -7,7 +7,7 @@ import { startOfText } from '#shared/plan/compare/splitTokens.ts'
 import { Anchor } from '#shared/text/anchorSchema.ts'
 import { changedMonths, movedBy, patchText } from '#shared/text/merge/applying/patchText.ts'
 import { isPlainPatch, WordingBase } from '#shared/text/merge/applying/plainPatch.ts'
-import { Change } from '#shared/text/merge/storedChange.ts'
+import { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { shownWording } from '#shared/text/suggestion.ts'
 import { checkDeadline, OmitsReplies } from './consultation.ts'
 import { mayComment, mayResolve, mayWrite } from './permissions.ts'
@@ -16,7 +16,7 @@ import {
   isOwnUnanswered,
   keptByErasure,
   outcomeOfResolving,
-  settle,
+  settleThread,
   type ThreadOutcome,
 } from './threadOutcomes.ts'
 import { seesThread } from './visibility.ts'
@@ -74,7 +74,7 @@ export const CommentFields = z.object({
   /** The text that `suggestion` was made on. Without it, the place is found from the anchor. */
   base: WordingBase.optional(),
   /** A suggestion that adds, removes, moves or replaces whole blocks. */
-  patch: Change.optional(),
+  patch: StoredChange.optional(),
   word,
   fromDraft: FromDraft.optional(),
   internal: z
@@ -146,7 +146,7 @@ export type Thread = Remark & {
   resolved: boolean
   suggestion?: string
   base?: WordingBase
-  patch?: Change
+  patch?: StoredChange
   fromDraft?: z.infer<typeof FromDraft>
   /** The first acceptance of the suggestion. Reopening clears it. */
   accepted?: { author: UserId; at: number | null }
@@ -353,16 +353,17 @@ export const threads: Subject<Threads, typeof ThreadEvent> = {
         if (thread === undefined) break
         thread.accepted ??= { author, at }
         thread.applied = true
-        settle(thread, 'answered')
+        settleThread(thread, 'answered')
         break
       }
       case 'comments-answered':
-        for (const thread of body.threads.flatMap((one) => byId.get(one) ?? [])) settle(thread, 'answered')
+        for (const thread of body.threads.flatMap((one) => byId.get(one) ?? []))
+          settleThread(thread, 'answered')
         break
       case 'resolve': {
         const thread = byId.get(body.thread)
         if (thread !== undefined && thread.outcome === undefined)
-          settle(thread, outcomeOfResolving(thread, author, body.declines))
+          settleThread(thread, outcomeOfResolving(thread, author, body.declines))
         break
       }
       case 'reopen': {

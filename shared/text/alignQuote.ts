@@ -3,11 +3,11 @@
  * order, so that a chain passes over a changed word, a new line break or a lost one.
  */
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import type { Range } from './followWords.ts'
-import type { Quoted } from './occurrences.ts'
+import type { TextRange } from './followWords.ts'
+import type { QuoteWithSides } from './occurrences.ts'
 
 /** `from` and `to` hold what has become of the quote, and `start` is where the sides begin to match. */
-export type Alignment = Range & {
+export type QuoteAlignment = TextRange & {
   start: number
   /** So many characters of the pattern precede its first match. */
   skipped: number
@@ -39,7 +39,7 @@ const MAX_SEEDS = 500_000
 
 const isHan = (unit: number): boolean => unit >= 0x3400 && unit <= 0x9fff
 
-export function weightOf(text: string): number {
+export function textWeight(text: string): number {
   let weight = 0
   for (let at = 0; at < text.length; at++) weight += isHan(text.charCodeAt(at)) ? HAN_WEIGHT : LETTER_WEIGHT
   return weight
@@ -116,7 +116,7 @@ function takeChain(end: Run, used: Set<Run>): Run[] {
 }
 
 /** Where a chain has the quote. What replaces its first or last characters belongs to it, if the side is still there. */
-function rangeIn(runs: readonly Run[], text: string, quote: Range): Range {
+function rangeIn(runs: readonly Run[], text: string, quote: TextRange): TextRange {
   const [left, right] = [
     runs.findLast(({ old }) => old <= quote.from),
     runs.find(({ old, length }) => old + length >= quote.to),
@@ -142,27 +142,28 @@ function rangeIn(runs: readonly Run[], text: string, quote: Range): Range {
  */
 export function alignQuote(
   source: { text: string },
-  { before, quote, after }: Quoted,
+  { before, quote, after }: QuoteWithSides,
   least: number,
-): Alignment[] | null {
+): QuoteAlignment[] | null {
   const pattern = before + quote + after
   const runs = sharedRuns(source, pattern)
   if (runs === null) return null
   const weights = [0]
-  for (let at = 0; at < pattern.length; at++) weights.push((weights[at] ?? 0) + weightOf(pattern.charAt(at)))
+  for (let at = 0; at < pattern.length; at++)
+    weights.push((weights[at] ?? 0) + textWeight(pattern.charAt(at)))
   chain(runs, source.text, weights)
   const own = { from: before.length, to: before.length + quote.length }
   const upTo = (at: number): number => weights[Math.min(own.to, Math.max(own.from, at))] ?? 0
-  const [size, total] = [weightOf(quote), weightOf(pattern)]
+  const [size, total] = [textWeight(quote), textWeight(pattern)]
   const ends = runs.filter(({ score }) => score >= least * size).sort((a, b) => b.score - a.score)
   const used = new Set<Run>()
-  const found: Alignment[] = []
+  const found: QuoteAlignment[] = []
   const isTaken = new Uint8Array(source.text.length)
   for (const end of ends) {
     const all = takeChain(end, used)
     const [first] = all
     if (first === undefined) continue
-    const score = end.score - first.score + weightOf(pattern.slice(first.old, first.old + first.length))
+    const score = end.score - first.score + textWeight(pattern.slice(first.old, first.old + first.length))
     const kept = all.reduce((sum, { old, length }) => sum + upTo(old + length) - upTo(old), 0) / size
     if (score < least * size || Math.max(kept, score / total) < least) continue
     const { from, to } = rangeIn(all, source.text, own)

@@ -7,7 +7,7 @@ import { hashOf } from '#shared/plan/lib/hash.ts'
 import { type ResolvedAnchor, resolveAnchor } from './anchors.ts'
 import type { Anchor } from './anchorSchema.ts'
 import type { SearchText } from './findQuote.ts'
-import { endsWith, type Occurrence, occurrencesOf } from './occurrences.ts'
+import { endsWith, type QuoteOccurrence, quoteOccurrences } from './occurrences.ts'
 import type { SpotSpan } from './passages.ts'
 import type { DecisionAbout } from '#shared/plan/decisions/decision.ts'
 import { allAbout } from '#shared/plan/decisions/decisions.ts'
@@ -15,9 +15,9 @@ import { readDecisions } from './decisions.ts'
 
 type Correction = DecisionAbout<'anchor'>
 
-export const correctionsOf = (doc: Y.Doc): Correction[] => allAbout('anchor', readDecisions(doc))
+export const anchorCorrectionsOf = (doc: Y.Doc): Correction[] => allAbout('anchor', readDecisions(doc))
 
-const nameOf = (all: readonly Occurrence[], one: Occurrence): string =>
+const nameOf = (all: readonly QuoteOccurrence[], one: QuoteOccurrence): string =>
   `${hashOf(one.block).toString(36)}_${all.filter(({ block }) => block === one.block).indexOf(one)}`
 
 /** `resolveAnchor`, with the anchor's corrections applied. */
@@ -29,8 +29,8 @@ export function resolveCorrected(
 ): ResolvedAnchor {
   const hash = hashOf(`${anchor.from} ${anchor.to}`).toString(36)
   const stored = corrections.filter((one) => one.anchor === hash)
-  const all = stored.length === 0 ? [] : occurrencesOf(text, anchor)
-  const isNamed = (one: Occurrence, as: Correction['is']): boolean =>
+  const all = stored.length === 0 ? [] : quoteOccurrences(text, anchor)
+  const isNamed = (one: QuoteOccurrence, as: Correction['is']): boolean =>
     stored.some(({ is, place }) => is === as && place === nameOf(all, one))
   // Two members who worked apart may each have named one.
   const [own, second] = all.filter((one) => isNamed(one, 'own'))

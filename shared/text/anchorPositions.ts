@@ -6,7 +6,7 @@
 import { fromBase64, toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 import { z } from 'zod'
-import { digestOf } from '#shared/plan/lib/hash.ts'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Anchor } from './anchorSchema.ts'
@@ -29,7 +29,7 @@ export const lastBlockOf = (stored: StoredPositions): BlockId | undefined =>
 /** The binding may keep deleted words' items for equal words, so a later comment can have the same `from` and `to`. */
 export const positionsKey = memoizeWeak(
   ({ block, from, to, digest, below, others }: Anchor): string =>
-    POSITIONS_PREFIX + digestOf([block, from, to, digest, below, others?.length].join()),
+    POSITIONS_PREFIX + shortHashOf([block, from, to, digest, below, others?.length].join()),
 )
 
 /** Undefined if there are none, or if they cannot be read. */

@@ -1,6 +1,6 @@
 import type * as Y from 'yjs'
 import { typedNumber, blockLabels } from '#shared/plan/numbering/numbering.ts'
-import { correctionsOf, resolveCorrected } from './anchorCorrections.ts'
+import { anchorCorrectionsOf, resolveCorrected } from './anchorCorrections.ts'
 import {
   heldSpan,
   lastBlockOf,
@@ -9,11 +9,11 @@ import {
   type StoredPositions,
   storedSpans,
 } from './anchorPositions.ts'
-import { contextOf, placeOfBlocks, resolveAnchor, type ResolvedAnchor } from './anchors.ts'
+import { anchorContextOf, placeOfBlocks, resolveAnchor, type ResolvedAnchor } from './anchors.ts'
 import type { Anchor } from './anchorSchema.ts'
 import { searchTextOf, unbroken } from './findQuote.ts'
 import { blocksOfDoc } from './fromDoc.ts'
-import { findMonth, headingWords, type MonthSection, monthSections } from './monthSections.ts'
+import { findMonth, trimmedHeading, type MonthSection, monthSections } from './monthSections.ts'
 import { bareQuote } from './occurrences.ts'
 import { type DocPassages, type Passage, type SpotSpan, wordsOfSpan } from './passages.ts'
 
@@ -34,7 +34,7 @@ function placeOfRuns(passages: readonly Passage[], anchor: Anchor, runs: SpotSpa
   if (!line) return null
   const { from, to } = best
   const words = wordsOfSpan(passages, best)
-  const bare = bareQuote({ ...contextOf(passages, best), quote: words }).quote
+  const bare = bareQuote({ ...anchorContextOf(passages, best), quote: words }).quote
   const changed =
     unbroken(words) !== unbroken(anchor.quote) &&
     (bare === '' || unbroken(bare) !== unbroken(bareQuote(anchor).quote))
@@ -58,7 +58,7 @@ export function anchorResolver(
   passages: readonly Passage[] = source?.passages ?? [],
 ): (anchor: Anchor) => ResolvedAnchor {
   const search = searchTextOf(passages, source ?? undefined)
-  const corrections = correctionsOf(doc)
+  const corrections = anchorCorrectionsOf(doc)
   let cached: ReturnType<typeof drawnOf> | undefined
   const drawn = () => (cached ??= drawnOf(doc))
   const placeOfMonth = (month: MonthSection | undefined): ResolvedAnchor | null => {
@@ -69,7 +69,7 @@ export function anchorResolver(
   }
   /** A month's heading is a line again when its items are gone or have become paragraphs. */
   const placeOfLine = ({ quote }: Anchor): ResolvedAnchor | null => {
-    const [line, other] = [...passages.entries()].filter(([, { text }]) => headingWords(text) === quote)
+    const [line, other] = [...passages.entries()].filter(([, { text }]) => trimmedHeading(text) === quote)
     return line && !other ? { kind: 'section', block: line[1].block, passage: line[0] } : null
   }
   /** A comment on nothing but 1、 or 三月份, which has left the text since. The month may have been retyped. */
@@ -79,7 +79,7 @@ export function anchorResolver(
       return numbered.has(block) ? placeOfBlocks(passages, [block]) : null
     const [only, other] = months.filter(
       ({ heading }) =>
-        heading.includes(headingWords(quote)) && headingWords(before + quote + after).startsWith(heading),
+        heading.includes(trimmedHeading(quote)) && trimmedHeading(before + quote + after).startsWith(heading),
     )
     return placeOfMonth(
       months.find(({ items }) => items.some(({ id }) => id === block)) ?? (other ? undefined : only),

@@ -69,7 +69,7 @@ export function anchorOn(source: DocPassages, span: SpotSpan): Anchor | null {
     block: own.block,
     ...ends,
     quote: wordsOfSpan(passages, tight),
-    ...contextOf(passages, tight),
+    ...anchorContextOf(passages, tight),
     ...(below && { below }),
     digest: lineDigests(source, tight)[0],
   }
@@ -80,7 +80,7 @@ export function anchorOn(source: DocPassages, span: SpotSpan): Anchor | null {
 }
 
 /** The words on either side of a span, as an anchor keeps them. */
-export const contextOf = (
+export const anchorContextOf = (
   passages: readonly Passage[],
   { from, to }: SpotSpan,
 ): Pick<Anchor, 'before' | 'after'> => ({
@@ -92,7 +92,7 @@ export const contextOf = (
 export function isLineEdited(source: DocPassages, span: SpotSpan, anchor: Anchor): boolean {
   if (anchor.digest !== undefined) return !lineDigests(source, span).includes(anchor.digest)
   // An older anchor knows only the words beside its quote, and a script's may know none.
-  const { before, after } = contextOf(source.passages, span)
+  const { before, after } = anchorContextOf(source.passages, span)
   return anchor.before + anchor.after !== '' && (before !== anchor.before || after !== anchor.after)
 }
 

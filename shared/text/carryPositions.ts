@@ -8,7 +8,14 @@ import {
   storedSpans,
   writePositions,
 } from './anchorPositions.ts'
-import { changeBetween, followWords, type Lines, rangeOf, sizeOf, spanOf } from './followWords.ts'
+import {
+  changeBetween,
+  followWords,
+  type PositionedPassages,
+  rangeOfSpan,
+  sizeOf,
+  spanOf,
+} from './followWords.ts'
 import { type Passage, passagesOfDoc, type SpotSpan } from './passages.ts'
 import { FRONT, isPositionsKey } from './roots.ts'
 
@@ -18,7 +25,7 @@ export type CommentedText = {
   comments: Map<string, { stored: StoredPositions; spans: SpotSpan[] }>
 }
 
-function linesOf(passages: readonly Passage[]): Lines {
+function linesOf(passages: readonly Passage[]): PositionedPassages {
   let next = 0
   return { passages, starts: passages.map(({ text }) => (next += text.length + 1) - text.length) }
 }
@@ -41,10 +48,10 @@ export function carryPositions(doc: Y.Doc, { passages, comments }: CommentedText
   const source = passagesOfDoc(doc)
   const change = changeBetween(linesOf(passages), linesOf(source.passages))
   for (const [key, { spans }] of comments) {
-    const { ranges } = followWords(change, { ranges: spans.map((span) => rangeOf(change.before, span)) })
+    const { ranges } = followWords(change, { ranges: spans.map((span) => rangeOfSpan(change.before, span)) })
     const held = storedSpans(doc, source, readPositions(doc, key) ?? [])
     const block = passages[spans[0]?.from.passage ?? -1]?.block
-    if (!block || sizeOf(ranges) <= sizeOf(held.map((span) => rangeOf(change.after, span)))) continue
+    if (!block || sizeOf(ranges) <= sizeOf(held.map((span) => rangeOfSpan(change.after, span)))) continue
     const now = ranges.map((range) => spanOf(change.after, range))
     writePositions(doc, key, positionsOf(source, now, block))
   }

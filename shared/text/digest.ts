@@ -4,7 +4,7 @@ import { BODY, FRONT, isFixAttribute } from './roots.ts'
 import { writersEntriesOf } from './writersEntries.ts'
 import { firstItem } from './yjsInternals.ts'
 
-/** Goes up when `contentOf` gives another string for the same text: then an older page compares nothing. */
+/** Goes up when `comparableContent` gives another string for the same text: then an older page compares nothing. */
 export const DIGEST_FORM = 2
 
 /** So many characters of a content are compared: more than any plan has. */
@@ -13,7 +13,7 @@ export const COMPARED = 4_000_000
 const VALUE_DEPTH = 50
 
 /** How much of a document somebody gets: all of it, or without what only writers may read (RULES W20). */
-export type View = 'whole' | 'present'
+export type DocView = 'whole' | 'present'
 
 /**
  * What a document says, told apart from how it came to say it (RULES W17): its elements, attributes, words and
@@ -21,7 +21,7 @@ export type View = 'whole' | 'present'
  * whatever their updates were and however they are stored; documents with equal state vectors need not.
  * Takes time in proportion to the document, whatever somebody has put there (RULES P7).
  */
-export function contentOf(doc: Y.Doc, maxLength = COMPARED, view: View = 'whole'): string {
+export function comparableContent(doc: Y.Doc, maxLength = COMPARED, view: DocView = 'whole'): string {
   const content = new Content(maxLength, view)
   const isLeftOut = view === 'whole' ? () => false : writersEntriesOf(doc)
   content.pairs([...doc.getMap(FRONT).entries()].filter(([key]) => !isLeftOut(key)))
@@ -30,17 +30,17 @@ export function contentOf(doc: Y.Doc, maxLength = COMPARED, view: View = 'whole'
 }
 
 /** The content's hash; the hash function is the caller's. */
-export const digestOf = <T>(doc: Y.Doc, hash: (content: string) => T, view: View = 'whole'): T =>
-  hash(contentOf(doc, COMPARED, view))
+export const docDigest = <T>(doc: Y.Doc, hash: (content: string) => T, view: DocView = 'whole'): T =>
+  hash(comparableContent(doc, COMPARED, view))
 
 type Marks = Map<string, string>
 
 class Content {
   private readonly parts: string[] = []
-  private readonly view: View
+  private readonly view: DocView
   private left: number
 
-  constructor(maxLength: number, view: View) {
+  constructor(maxLength: number, view: DocView) {
     this.view = view
     this.left = maxLength
   }

@@ -6,7 +6,7 @@ import { FRONT } from './roots.ts'
 /** Includes the format's version. */
 const KEY = 'reports.1'
 
-/** By a reported row's key, a hash of its reports (`stampOf`). */
+/** By a reported row's key, a hash of its reports (`reportsStamp`). */
 const Stamps = z.record(z.string(), z.string())
 export type Stamps = z.infer<typeof Stamps>
 

@@ -37,7 +37,7 @@ export function searchTextOf(passages: readonly Passage[], source?: DocPassages)
   return { passages, flat, starts, twins, source }
 }
 
-export type Hit = { start: number; first: number; last: number }
+export type QuoteHit = { start: number; first: number; last: number }
 
 /** The spot of the flat character `at` of a passage, or the one after it. */
 export function spotAt({ passages, starts }: SearchText, passage: number, at: number, after = 0): Spot {
@@ -51,14 +51,14 @@ export function spotAt({ passages, starts }: SearchText, passage: number, at: nu
   return { passage, offset: offset + after }
 }
 
-export const spanOfHit = (text: SearchText, { start, first, last }: Hit, quote: string): SpotSpan => ({
+export const spanOfHit = (text: SearchText, { start, first, last }: QuoteHit, quote: string): SpotSpan => ({
   from: spotAt(text, first, start),
   to: spotAt(text, last, start + quote.length - 1, 1),
 })
 
 /** Every place where a quote without line breaks occurs. Twins of one block count once. */
-export function hitsOf({ flat, starts, twins }: SearchText, quote: string): Hit[] {
-  const hits: Hit[] = []
+export function hitsOf({ flat, starts, twins }: SearchText, quote: string): QuoteHit[] {
+  const hits: QuoteHit[] = []
   if (quote === '') return hits
   let [first, last] = [0, 0]
   const reach = (passage: number, at: number): number => {
@@ -78,7 +78,7 @@ export function hitsOf({ flat, starts, twins }: SearchText, quote: string): Hit[
  * The place of a quote whose anchor has no `others`, as one from Word or a script. A quote that
  * occurs once is found, if it is long or in its own block. Otherwise its surroundings must point it out clearly.
  */
-export function findQuote(text: SearchText, anchor: Anchor, quote: string): Hit | null {
+export function findQuote(text: SearchText, anchor: Anchor, quote: string): QuoteHit | null {
   const { passages, flat } = text
   const isNear = (passage: number): boolean =>
     anchor.above === undefined ||
@@ -107,9 +107,9 @@ function clearest(
   flat: string,
   anchor: Anchor,
   quote: string,
-  hits: readonly Hit[],
+  hits: readonly QuoteHit[],
   isOwn: boolean,
-): Hit | null {
+): QuoteHit | null {
   const scored = hits.map((hit) => ({
     hit,
     score: contextScore(flat, anchor, hit.start, hit.start + quote.length),

@@ -11,18 +11,23 @@ import type { Passage, SpotSpan } from './passages.ts'
 import { sharedEnd, sharedStart } from './sharedEnds.ts'
 
 /** Passages, with the position at which each one's words begin. */
-export type Lines = { passages: readonly Passage[]; starts: readonly number[] }
-export type Range = { from: number; to: number }
+export type PositionedPassages = { passages: readonly Passage[]; starts: readonly number[] }
+export type TextRange = { from: number; to: number }
 /** Old positions that the change kept, and by how much they moved. */
-export type Kept = Range & { shift: number }
+export type Kept = TextRange & { shift: number }
 /** Characters that took the place of others within one line. Either range may be empty. */
-export type Replacement = { old: Range; now: Range }
-export type TextChange = { before: Lines; after: Lines; kept: Kept[]; replaced: Replacement[] }
+export type ReplacedRange = { old: TextRange; now: TextRange }
+export type TextChange = {
+  before: PositionedPassages
+  after: PositionedPassages
+  kept: Kept[]
+  replaced: ReplacedRange[]
+}
 
 /** The characters that a change removed or added, without line breaks. Each has its position and its block. */
 export type Excerpt = { text: string; positions: number[]; blocks: BlockId[] }
 /** Removed words: `from` and `to` are offsets in `source`. */
-export type Removed = Range & { source: Excerpt }
+export type Removed = TextRange & { source: Excerpt }
 
 /** So many characters on either side tell equal words apart. */
 const CONTEXT = 32
@@ -31,20 +36,20 @@ const MIN_MATCH = 4
 /** A full stop occurs thousands of times in a long plan. */
 const MAX_HITS = 200
 
-export const rangeOf = ({ starts }: Lines, { from, to }: SpotSpan): Range => ({
+export const rangeOfSpan = ({ starts }: PositionedPassages, { from, to }: SpotSpan): TextRange => ({
   from: (starts[from.passage] ?? 0) + from.offset,
   to: (starts[to.passage] ?? 0) + to.offset,
 })
 
-export function spanOf(lines: Lines, { from, to }: Range): SpotSpan {
+export function spanOf(lines: PositionedPassages, { from, to }: TextRange): SpotSpan {
   const passage = countLeading(lines.starts, (start) => start <= from) - 1
   const start = lines.starts[passage] ?? 0
   return { from: { passage, offset: from - start }, to: { passage, offset: to - start } }
 }
 
 /** Sorted, with those that touch made one. */
-export function united(ranges: readonly Range[]): Range[] {
-  const all: Range[] = []
+export function united(ranges: readonly TextRange[]): TextRange[] {
+  const all: TextRange[] = []
   for (const { from, to } of ranges.filter((one) => one.from < one.to).sort((a, b) => a.from - b.from)) {
     const last = all.at(-1)
     if (last && from <= last.to) last.to = Math.max(last.to, to)
@@ -53,11 +58,11 @@ export function united(ranges: readonly Range[]): Range[] {
   return all
 }
 
-export const sizeOf = (ranges: readonly Range[]): number =>
+export const sizeOf = (ranges: readonly TextRange[]): number =>
   ranges.reduce((size, { from, to }) => size + to - from, 0)
 
 /** The change between two texts whose steps are not known. Of a line that differs, the common start and end are kept. */
-export function changeBetween(before: Lines, after: Lines): TextChange {
+export function changeBetween(before: PositionedPassages, after: PositionedPassages): TextChange {
   const partners = pairBy(after.passages, before.passages, [
     ({ block, text }) => [`${block} ${text}`],
     ({ block }) => [block],
@@ -87,7 +92,7 @@ export function changeBetween(before: Lines, after: Lines): TextChange {
   return change
 }
 
-function excerptOutside({ passages, starts }: Lines, ranges: readonly Range[]): Excerpt {
+function excerptOutside({ passages, starts }: PositionedPassages, ranges: readonly TextRange[]): Excerpt {
   const excerpt: Excerpt = { text: '', positions: [], blocks: [] }
   const skipped = united(ranges)
   let next = 0
@@ -122,7 +127,7 @@ function hitsIn({ text }: Excerpt, words: string): number[] {
   return hits
 }
 
-function findExactly({ source, from, to }: Removed, added: Excerpt): Range[] | null {
+function findExactly({ source, from, to }: Removed, added: Excerpt): TextRange[] | null {
   const words = source.text.slice(from, to)
   if (words === '') return null
   const [old, now] = [hitsIn(source, words), hitsIn(added, words)]
@@ -150,7 +155,7 @@ function findExactly({ source, from, to }: Removed, added: Excerpt): Range[] | n
 }
 
 /** Where removed words are among added ones. Their line may have lost its label on the way, or got another. */
-export const findRemoved = (removed: Removed, added: Excerpt): Range[] | null =>
+export const findRemoved = (removed: Removed, added: Excerpt): TextRange[] | null =>
   findExactly(removed, added) ??
   findExactly(
     { ...removed, from: removed.from + labelLength(removed.source.text.slice(removed.from)) },
@@ -158,7 +163,7 @@ export const findRemoved = (removed: Removed, added: Excerpt): Range[] | null =>
   )
 
 /** The parts of a range that a change removed. */
-function removedFrom(change: TextChange, { from, to }: Range): Removed[] {
+function removedFrom(change: TextChange, { from, to }: TextRange): Removed[] {
   const source = removedBy(change)
   const offsets = source.positions.flatMap((position, at) =>
     from <= position && position < to ? { from: at, to: at + 1 } : [],
@@ -166,9 +171,9 @@ function removedFrom(change: TextChange, { from, to }: Range): Removed[] {
   return united(offsets).map((range) => ({ ...range, source }))
 }
 
-export type Followed = {
+export type FollowedRanges = {
   /** Each is within one line. */
-  ranges: Range[]
+  ranges: TextRange[]
   /** The words that have left the text. */
   lost: Removed[]
   /** Whether the change removed any, be it to put them elsewhere. */
@@ -179,10 +184,10 @@ export type Followed = {
 
 export function followWords(
   change: TextChange,
-  { ranges, caret }: Pick<Followed, 'ranges' | 'caret'>,
-): Followed {
-  const followed: Followed = { ranges: [], lost: [], isTouched: false }
-  const retype = ({ now }: Replacement): void => {
+  { ranges, caret }: Pick<FollowedRanges, 'ranges' | 'caret'>,
+): FollowedRanges {
+  const followed: FollowedRanges = { ranges: [], lost: [], isTouched: false }
+  const retype = ({ now }: ReplacedRange): void => {
     followed.ranges.push(now)
     followed.caret = now.to
   }

@@ -133,7 +133,8 @@ const idOf = (attrs: Attributes, place: number): BlockId => {
   return parsed.success ? parsed.data : idOfPlace(place)
 }
 
-export const levelOf = (value: unknown): HeadingLevel => HEADING_LEVELS.find((level) => level === value) ?? 1
+export const toHeadingLevel = (value: unknown): HeadingLevel =>
+  HEADING_LEVELS.find((level) => level === value) ?? 1
 
 const layoutOf = ({ textAlign, indent }: Attributes = {}): Layout =>
   layoutFields({ align: textAlign, indent })
@@ -188,7 +189,7 @@ export function blocksOfNodes(nodes: readonly TextNode[], blocksBefore = 0, tabl
     const number = Text.parse(attrs['number'] ?? null)
     const fix = packCorrections(attrs)
     if (type === NODES.heading)
-      blocks.push({ id, kind: 'heading', text, level: levelOf(attrs['level']), number, ...around })
+      blocks.push({ id, kind: 'heading', text, level: toHeadingLevel(attrs['level']), number, ...around })
     else if (type === NODES.paragraph) blocks.push({ id, kind: 'paragraph', text, ...around })
     else if (type === NODES.goal) blocks.push({ id, kind: 'goal', text, number, fix, ...around })
     else if (type === NODES.monthlyItem) {

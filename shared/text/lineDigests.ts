@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import { digestOf } from '#shared/plan/lib/hash.ts'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import { unlabelled } from './lineLabel.ts'
 import type { DocPassages, SpotSpan } from './passages.ts'
 import { NODES } from './schema.ts'
@@ -29,5 +29,5 @@ export function lineDigests({ passages, elements }: DocPassages, { from, to }: S
     .slice(first, last + 1)
     .map((element) => element.getAttribute('months') ?? '')
     .join('')
-  return [digestOf(months + words), digestOf(words)]
+  return [shortHashOf(months + words), shortHashOf(words)]
 }

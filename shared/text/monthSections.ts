@@ -4,7 +4,7 @@
  */
 import type * as Y from 'yjs'
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { digestOf } from '#shared/plan/lib/hash.ts'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import { type BlockLabel, blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { anchorOnSection } from './anchors.ts'
 import { type Anchor, MAX_ANCHORED_ITEMS } from './anchorSchema.ts'
@@ -13,7 +13,7 @@ import { blocksOfDoc } from './fromDoc.ts'
 /** A drawn month heading, without its colon, and the items below it. */
 export type MonthSection = { heading: string; months: readonly number[]; items: [Block, ...Block[]] }
 
-export const headingWords = (line: string): string => line.replace(/\s+/gu, ' ').replace(/[：: ]+$/u, '')
+export const trimmedHeading = (line: string): string => line.replace(/\s+/gu, ' ').replace(/[：: ]+$/u, '')
 
 export function monthSections(blocks: readonly Block[], labels: readonly BlockLabel[]): MonthSection[] {
   const sections: MonthSection[] = []
@@ -21,7 +21,7 @@ export function monthSections(blocks: readonly Block[], labels: readonly BlockLa
   for (const [index, block] of blocks.entries()) {
     const drawn = labels[index]?.monthHeading.trim() ?? ''
     if (drawn !== '') {
-      current = { heading: headingWords(drawn), months: block.months ?? [], items: [block] }
+      current = { heading: trimmedHeading(drawn), months: block.months ?? [], items: [block] }
       sections.push(current)
     } else if (block.kind === 'heading') current = undefined
     else if (block.months?.join() === current?.months.join()) current?.items.push(block)
@@ -44,7 +44,7 @@ export function anchorOnMonth(section: MonthSection): Anchor {
   const { heading, months, items } = section
   return {
     ...anchorOnSection({ block: items[0].id, text: heading }),
-    digest: digestOf(monthText(section)),
+    digest: shortHashOf(monthText(section)),
     month: { months: [...months], items: items.slice(0, MAX_ANCHORED_ITEMS).map(({ id }) => id) },
   }
 }

@@ -2,7 +2,7 @@
 import type { Anchor } from './anchorSchema.ts'
 import { CLEAR, DISTINCTIVE_LENGTH, type SearchText, unbroken } from './findQuote.ts'
 import { lineDigests, rowOf } from './lineDigests.ts'
-import { bareQuote, bareText, likeness, type Occurrence, type Sides } from './occurrences.ts'
+import { bareQuote, bareText, likeness, type QuoteOccurrence, type Sides } from './occurrences.ts'
 
 /** So many Chinese characters say as much as DISTINCTIVE_LENGTH letters or digits. */
 const DISTINCTIVE_HAN = 5
@@ -47,7 +47,7 @@ export function isRestLeft(text: SearchText, block: string, old: Sides): boolean
   )
 }
 
-export function hasMoved(text: SearchText, anchor: Anchor, found: Occurrence): boolean {
+export function haveWordsMoved(text: SearchText, anchor: Anchor, found: QuoteOccurrence): boolean {
   const old = bareQuote(anchor)
   const { source, passages } = text
   // Any new row may have 王丽 or 3月 in a cell. So the whole row must have moved, or the old cell be left.

@@ -1,14 +1,14 @@
 /** The places where a quote stands in a text, with or without labels (lineLabel.ts), and the words around each. */
 import { type Anchor, MAX_OTHERS, OTHER_SIDE_LENGTH, SIDE_LENGTH } from './anchorSchema.ts'
-import { type Hit, hitsOf, type SearchText, searchTextOf, spanOfHit, unbroken } from './findQuote.ts'
+import { type QuoteHit, hitsOf, type SearchText, searchTextOf, spanOfHit, unbroken } from './findQuote.ts'
 import { labelLength, unlabelled } from './lineLabel.ts'
 import { firstUnits, lastUnits, type Spot, type SpotSpan } from './passages.ts'
 import { sharedEnd, sharedStart } from './sharedEnds.ts'
 
 /** The words on either side, without labels. A line break stands for the start or the end of a line. */
 export type Sides = Pick<Anchor, 'before' | 'after'>
-export type Occurrence = SpotSpan & Sides & Pick<Anchor, 'block'>
-export type Quoted = Sides & Pick<Anchor, 'quote'>
+export type QuoteOccurrence = SpotSpan & Sides & Pick<Anchor, 'block'>
+export type QuoteWithSides = Sides & Pick<Anchor, 'quote'>
 
 const bareTexts = new WeakMap<SearchText, SearchText>()
 
@@ -34,7 +34,7 @@ export function withLabels({ passages }: SearchText, { from, to }: SpotSpan): Sp
 const isWhole = (side: string): boolean => side.length < SIDE_LENGTH - 1
 
 /** An anchor's words without labels, its sides as `Sides` has them. The quote is empty if it is only a label. */
-export function bareQuote({ before, quote, after }: Quoted): Quoted {
+export function bareQuote({ before, quote, after }: QuoteWithSides): QuoteWithSides {
   const [first = '', ...rest] = quote.split('\n')
   const label = isWhole(before) ? labelLength(before + first + (rest.length > 0 ? '' : after)) : 0
   return {
@@ -57,7 +57,7 @@ function sidesOf({ passages }: SearchText, { from, to }: SpotSpan): Sides {
 const MAX_HITS = 300
 
 function spansIn(text: SearchText, quote: string, block: string): SpotSpan[] {
-  const isOwn = ({ first }: Hit): number => Number(text.passages[first]?.block === block)
+  const isOwn = ({ first }: QuoteHit): number => Number(text.passages[first]?.block === block)
   return hitsOf(text, quote)
     .sort((a, b) => isOwn(b) - isOwn(a))
     .slice(0, MAX_HITS)
@@ -68,7 +68,7 @@ export const endsWith = ({ to }: SpotSpan, other: SpotSpan): boolean =>
   to.passage === other.to.passage && to.offset === other.to.offset
 
 /** In the order of the text. */
-export function occurrencesOf(text: SearchText, anchor: Anchor): Occurrence[] {
+export function quoteOccurrences(text: SearchText, anchor: Anchor): QuoteOccurrence[] {
   const bare = spansIn(bareText(text), unbroken(bareQuote(anchor).quote), anchor.block)
   const spans = [
     ...bare.map((span) => withLabels(text, span)),
@@ -99,7 +99,7 @@ export const nearSides = ({ before, after }: Sides): Sides => ({
 /** The `others` of an anchor that is made on `span`. Those that are easiest to take for it come first. */
 export function othersOf(text: SearchText, anchor: Anchor, span: SpotSpan): NonNullable<Anchor['others']> {
   const sides = nearSides(bareQuote(anchor))
-  return occurrencesOf(text, anchor)
+  return quoteOccurrences(text, anchor)
     .filter((one) => !endsWith(one, span))
     .map((one) => ({ one, isOwn: Number(one.block === anchor.block), score: likeness(sides, one) }))
     .sort((a, b) => b.isOwn - a.isOwn || b.score - a.score)

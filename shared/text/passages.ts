@@ -16,10 +16,14 @@ export type Spot = { passage: number; offset: number }
 export type SpotSpan = { from: Spot; to: Spot }
 
 /** A piece of a passage's words: a Y.XmlText and the offset at which it begins. */
-export type Piece = { passage: number; offset: number; length: number }
+export type PassagePiece = { passage: number; offset: number; length: number }
 
 /** `elements` has the element of each passage. */
-export type DocPassages = { passages: Passage[]; pieces: Map<Y.XmlText, Piece>; elements: Y.XmlElement[] }
+export type DocPassages = {
+  passages: Passage[]
+  pieces: Map<Y.XmlText, PassagePiece>
+  elements: Y.XmlElement[]
+}
 
 const WORDS: ReadonlySet<string> = new Set([NODES.heading, NODES.paragraph, NODES.goal, NODES.monthlyItem])
 /** Nodes whose id stands for all the text blocks in them. */
@@ -39,7 +43,7 @@ const Delta = z.array(z.object({ insert: z.string().catch('') })).catch([])
 /** The passages of a plan's document, with the Yjs texts that they are made of. */
 export function passagesOfDoc(doc: Y.Doc): DocPassages {
   const passages: Passage[] = []
-  const pieces = new Map<Y.XmlText, Piece>()
+  const pieces = new Map<Y.XmlText, PassagePiece>()
   const elements: Y.XmlElement[] = []
   const read = (element: Y.XmlElement, holder: unknown): void => {
     const id = holder ?? element.getAttribute('id')

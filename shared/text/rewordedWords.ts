@@ -3,17 +3,24 @@
  * 走访退休职工 stood elsewhere from the start. The anchor lists that as a look-alike, so it is never taken for a rewording.
  */
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { type Alignment, alignQuote, HAN_WEIGHT, LETTER_WEIGHT, ONE_CHANGE, weightOf } from './alignQuote.ts'
+import {
+  type QuoteAlignment,
+  alignQuote,
+  HAN_WEIGHT,
+  LETTER_WEIGHT,
+  ONE_CHANGE,
+  textWeight,
+} from './alignQuote.ts'
 import { type Anchor, MAX_OTHERS } from './anchorSchema.ts'
 import { type SearchText, unbroken } from './findQuote.ts'
-import { type Range, spanOf } from './followWords.ts'
+import { type TextRange, spanOf } from './followWords.ts'
 import { rowOf } from './lineDigests.ts'
 import { labelLength, unlabelled } from './lineLabel.ts'
 import { isDistinctive, isRestLeft } from './movedWords.ts'
 import { bareQuote, bareText, withLabels } from './occurrences.ts'
 import type { Spot, SpotSpan } from './passages.ts'
 
-type Match = Alignment & { words: string; passage: number; block: Anchor['block'] }
+type Match = QuoteAlignment & { words: string; passage: number; block: Anchor['block'] }
 type LookAlikes = NonNullable<Anchor['lookAlikes']>
 
 const HALF = 0.5
@@ -61,7 +68,7 @@ export function lookAlikesOf(search: SearchText, anchor: Anchor, own: SpotSpan):
 }
 
 /** Where a split or a join leaves a block's words. A line that was joined to the one above starts inside it. */
-function homeOf(search: SearchText, { block, below, quote }: Anchor): Range {
+function homeOf(search: SearchText, { block, below, quote }: Anchor): TextRange {
   const { passages, starts, text } = linesOf(search)
   const own = passages.findIndex((line) => line.block === block)
   const next = below ? passages.findIndex((line) => line.block === below) : passages.length
@@ -98,7 +105,7 @@ function isPasted(search: SearchText, anchor: Anchor, match: Match, changed: Loo
   const { passage, score, kept } = match
   const { lookAlikes = [] } = anchor
   const { before, quote, after } = bareQuote(anchor)
-  const [total, size] = [weightOf(before + quote + after), weightOf(quote)]
+  const [total, size] = [textWeight(before + quote + after), textWeight(quote)]
   if (changed.some((other) => score < other.score + LEAD)) return false
   const nearest = lookAlikes.find((other) => other.score < total)?.score ?? 0
   // In a table, all the cells of a column have one pattern.
@@ -138,12 +145,12 @@ export function rewordedWords(search: SearchText, anchor: Anchor, exact: SpotSpa
 }
 
 /** The quote within the text of a paste, which may be more or less than the quote with its sides. */
-export function pastedQuote(pasted: { text: string }, anchor: Anchor): Range | null {
+export function pastedQuote(pasted: { text: string }, anchor: Anchor): TextRange | null {
   const old = bareQuote(anchor)
   const [before, quote, after] = [unbroken(old.before), unbroken(old.quote), unbroken(old.after)]
   const [best, second] = (quote !== '' && alignQuote(pasted, { before, quote, after }, HALF)) || []
   if (best === undefined || best.kept < HALF || best.score === second?.score) return null
-  const most = Math.min(weightOf(before + quote + after), weightOf(unlabelled(pasted.text)))
+  const most = Math.min(textWeight(before + quote + after), textWeight(unlabelled(pasted.text)))
   return most - best.score <= Math.max(ONE_CHANGE, most * (1 - MOST)) && best.score > most * HALF
     ? best
     : null

@@ -1,6 +1,6 @@
 import type * as Y from 'yjs'
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { digestOf } from '#shared/plan/lib/hash.ts'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { wordsAfter } from './anchors.ts'
 import { type Anchor, MAX_OTHERS, OTHER_SIDE_LENGTH } from './anchorSchema.ts'
@@ -41,6 +41,6 @@ export function withDigest(anchor: Anchor, doc: Y.Doc, source?: SectionSource): 
     ...anchor,
     ...(others.length > 0 && { others: others.slice(0, MAX_OTHERS) }),
     after: heading < 0 ? '' : wordsAfter(passages, heading),
-    digest: digestOf(sectionText(blocks, anchor.block)),
+    digest: shortHashOf(sectionText(blocks, anchor.block)),
   }
 }

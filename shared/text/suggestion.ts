@@ -1,12 +1,12 @@
 import { tokenEdges } from '#shared/plan/compare/splitTokens.ts'
-import { type Piece, redlineOf, wordDifference } from '#shared/plan/compare/wordDifference.ts'
+import { type DiffPiece, redlineOf, wordDifference } from '#shared/plan/compare/wordDifference.ts'
 import type { Anchor } from './anchorSchema.ts'
 
-export type Edit = { from: number; to: number; insert: string }
+export type WordingEdit = { from: number; to: number; insert: string }
 
 /** The edits of a diff whose old text starts at `offset`. */
-function editsOf(pieces: readonly Piece[], offset: number): Edit[] {
-  const edits: Edit[] = []
+function editsOf(pieces: readonly DiffPiece[], offset: number): WordingEdit[] {
+  const edits: WordingEdit[] = []
   for (const { kind, text } of pieces) {
     if (kind !== 'same' && edits.at(-1)?.to !== offset) edits.push({ from: offset, to: offset, insert: '' })
     if (kind !== 'added') offset += text.length
@@ -19,11 +19,11 @@ function editsOf(pieces: readonly Piece[], offset: number): Edit[] {
 }
 
 /** The smallest edits, so that the other words keep their formatting and comments. */
-export const editsBetween = (before: string, after: string): Edit[] =>
+export const wordingEditsBetween = (before: string, after: string): WordingEdit[] =>
   editsOf(wordDifference(before, after), 0)
 
 /** An edit that covers every token it touches or forms: 8 → 7 in "£8,000" becomes £8,000 → £7,000. */
-function widen(text: string, { from, to, insert }: Edit): Edit {
+function widen(text: string, { from, to, insert }: WordingEdit): WordingEdit {
   const edges = tokenEdges(text)
   const edited = new Set(tokenEdges(text.slice(0, from) + insert + text.slice(to)))
   const growth = insert.length - (to - from)
@@ -47,7 +47,10 @@ export function shownWording(
 }
 
 /** How a suggested edit is drawn in its paragraph: the stretch that it takes up, and the redline's edits in that. */
-export function drawnEdits(text: string, edit: Edit): { from: number; to: number; edits: Edit[] } {
+export function drawnEdits(
+  text: string,
+  edit: WordingEdit,
+): { from: number; to: number; edits: WordingEdit[] } {
   const { from, to, insert } = widen(text, edit)
   return { from, to, edits: editsOf(redlineOf(text.slice(from, to), insert), from) }
 }

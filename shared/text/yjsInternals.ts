@@ -81,7 +81,7 @@ export function withBlankItems<T>(items: readonly Y.Item[], keyOf: (id: Y.ID) =>
 }
 
 /** Runs `encode` while these attributes have other values. */
-export function withValues<T>(values: ReadonlyMap<Y.Item, string>, encode: () => T): T {
+export function withAttributeValues<T>(values: ReadonlyMap<Y.Item, string>, encode: () => T): T {
   const originals = Array.from(values.keys(), (item) => ({ item, content: item.content }))
   try {
     for (const [item, value] of values)

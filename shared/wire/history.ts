@@ -36,8 +36,8 @@ export const KeepVersionBody = z.discriminatedUnion('kind', [
 export type KeepVersionBody = z.infer<typeof KeepVersionBody>
 
 /** `state` is the version's full text as a base64 Yjs update. */
-export const Version = VersionRow.extend({ state: z.string() })
-export type Version = z.infer<typeof Version>
+export const SavedVersion = VersionRow.extend({ state: z.string() })
+export type SavedVersion = z.infer<typeof SavedVersion>
 
 export const MAX_DELETIONS = 1_000
 

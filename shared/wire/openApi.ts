@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { MAX_JSON_BYTES, MAX_STRUCTURE_BYTES } from '#shared/plan/validation/limits.ts'
-import { Refusal } from '#shared/plan/validation/refusals.ts'
+import { RefusalBody } from '#shared/plan/validation/refusals.ts'
 import { Role } from '#shared/record/roles.ts'
 import { API_BASE, isRaw, type RawBody, type Route } from './route.ts'
 import { ROUTE_TABLE } from './routeTable.ts'
@@ -125,7 +125,7 @@ export function openApiDocument(cookieName: string): { openapi: string; [field: 
     components: {
       schemas,
       responses: {
-        Error: { description: ERRORS, content: content(schemas, 'Error', Refusal, 'output') },
+        Error: { description: ERRORS, content: content(schemas, 'Error', RefusalBody, 'output') },
       },
       securitySchemes: {
         session: { type: 'apiKey', in: 'cookie', name: cookieName, description: SESSIONS },

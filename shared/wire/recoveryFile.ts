@@ -72,7 +72,7 @@ export const HeldFile = z.object({ type: z.literal('file'), hash: FileHash, base
 export type HeldFile = z.infer<typeof HeldFile>
 
 /** The line that ends a file, given the hex SHA-256s of all others, without their line feeds. */
-export const endLine = (hashes: readonly string[], sha256: Sha256<string>): string =>
+export const recoveryEndLine = (hashes: readonly string[], sha256: Sha256<string>): string =>
   JSON.stringify({ type: 'end', check: sha256(hashes.join('')) })
 
 /** The file's lines, each with its line feed. */
@@ -89,5 +89,5 @@ export async function* writeRecoveryFile(
   }
   yield encode(header)
   for await (const value of content) yield encode(value)
-  yield `${endLine(hashes, sha256)}\n`
+  yield `${recoveryEndLine(hashes, sha256)}\n`
 }

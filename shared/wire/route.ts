@@ -21,7 +21,7 @@ export type Route = {
   /** For a JSON body; JSON_BYTES by default. */
   maxBodyBytes?: number
   response: z.ZodType | RawBody
-  /** Error bodies with more fields than `Refusal`, by status. */
+  /** Error bodies with more fields than `RefusalBody`, by status. */
   errors?: Partial<Record<400 | 409, z.ZodType>>
   /** The success statuses, the usual one first; [200] by default. */
   statuses?: readonly (200 | 201)[]

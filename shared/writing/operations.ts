@@ -3,7 +3,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import type { Part, Sum } from '#shared/plan/plan.ts'
 import type { EntryKind } from '#shared/reading/reader/entries.ts'
 import type { Span } from '#shared/reading/reader/text.ts'
-import type { Changes } from './fields/rewrite.ts'
+import type { ChangedWords } from './fields/rewrite.ts'
 
 /** A goal or an item, by its index among those of its kind in its block. */
 export type EntryRef = {
@@ -24,13 +24,13 @@ export type RowRef = EntryRef | CostRef
 export type SumRef = { block: BlockId; start: number }
 
 /** Words of a block, in its text as written. */
-export type Passage = Span & { block: BlockId }
+export type BlockSpan = Span & { block: BlockId }
 
 /** A new time also moves an item to that month's place in the schedule. A cost has only `what` and `budget`. */
 export type SetFields = {
   type: 'set'
   entry: RowRef
-  changes: Changes
+  changes: ChangedWords
   /** The author chose to leave the old value in her sentence, so the new one becomes a label. */
   keepsSentence?: boolean
   /** An owner is written even if the sentence names her, because only the words may be kept, as in a conflict. */
@@ -43,7 +43,7 @@ export type AddEntry = {
   id: BlockId
   kind: RowRef['kind']
   /** A cost needs `what` and `budget`. It goes into the budget section, which is made if there is none. */
-  changes: Changes
+  changes: ChangedWords
   /** An item's months, unless `changes` gives a time. */
   months?: readonly number[]
   /** The entry goes into this block's section or table, in its month's place. */
@@ -76,15 +76,15 @@ export type MoveItem = {
  * Makes a goal, an item or a cost of a row or of any words. `months` are an item's, if its words are not to give
  * them. A cost needs a sum among its words.
  */
-export type ChangeKind = {
+export type ChangeRowKind = {
   type: 'kind'
-  of: RowRef | Passage
+  of: RowRef | BlockSpan
   kind: RowRef['kind']
   months?: readonly number[]
 }
 
 /** Makes plain text of these words: they give no row, and their sums do not count. */
-export type MakePlain = { type: 'plain'; of: Passage }
+export type MakePlain = { type: 'plain'; of: BlockSpan }
 
 /** Says which sums of a section count (costs/sectionSums.ts). Its later lines of a name and a price count too. */
 export type DecideSection = { type: 'sectionSums'; heading: BlockId; counted: readonly SumRef[] }
@@ -117,7 +117,7 @@ export type Operation =
   | DropEntry
   | MoveItem
   | Reorder
-  | ChangeKind
+  | ChangeRowKind
   | MakePlain
   | DecideSum
   | DecideSection
@@ -126,7 +126,7 @@ export type Operation =
   | SetBudget
 
 /** A refused operation changes nothing. */
-export type Refusal =
+export type OperationRefusal =
   /** The text has no such row or sum, or an earlier operation removed it and this one is no `delete`. */
   | 'gone'
   /** The row would have no words. */

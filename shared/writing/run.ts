@@ -1,5 +1,5 @@
 /** Hands one operation to the code that writes it. */
-import { isSameValue } from '#shared/reading/reader/entries.ts'
+import { isEqualByValue } from '#shared/reading/reader/entries.ts'
 import { addEntry } from './entries/addEntry.ts'
 import { addCost } from './costs/addCost.ts'
 import { reorderCosts } from './costs/editCost.ts'
@@ -18,7 +18,15 @@ import { costAt, type PlacedSum, sumsOfBlock } from './costs/sums.ts'
 import { countAs, countFigure } from './costs/typedSum.ts'
 import { deleteEntry, deleteProse, dropEntry } from './entries/deleteEntry.ts'
 import { type Entry, entryIn, entryOfSource } from './fields/entry.ts'
-import type { ChangeKind, CostRef, DecideSum, EntryRef, Operation, Refusal, SetFields } from './operations.ts'
+import type {
+  ChangeRowKind,
+  CostRef,
+  DecideSum,
+  EntryRef,
+  Operation,
+  OperationRefusal,
+  SetFields,
+} from './operations.ts'
 import { reorderEntries } from './entries/reorder.ts'
 import { moveItem, setFields } from './entries/setFields.ts'
 import type { WorkingCopy } from './change/workingCopy.ts'
@@ -51,7 +59,7 @@ function isAlsoSet(
         one.entry.block === other.block.id &&
         one.entry.kind !== 'cost' &&
         one.entry.kind === other.kind &&
-        isSameValue(one.changes, changes) &&
+        isEqualByValue(one.changes, changes) &&
         entryIn(first, one.entry)?.index === other.index,
     )
   )
@@ -62,7 +70,7 @@ function onEntry(
   ref: EntryRef,
   operation: OnRow,
   all: readonly Operation[],
-): Refusal | null {
+): OperationRefusal | null {
   if (ref.span && (operation.type === 'delete' || operation.type === 'drop')) {
     const prose = entryIn(copy.first, ref)
     if (prose === null) return 'gone'
@@ -106,7 +114,7 @@ function ifLeft(copy: WorkingCopy, sum: PlacedSum | undefined): PlacedSum | unde
 const costNow = (copy: WorkingCopy, ref: CostRef): PlacedSum | undefined =>
   ifLeft(copy, costAt(copy.first, ref))
 
-function onCost(copy: WorkingCopy, ref: CostRef, operation: OnRow): Refusal | null {
+function onCost(copy: WorkingCopy, ref: CostRef, operation: OnRow): OperationRefusal | null {
   const cost = costNow(copy, ref)
   if (cost === undefined) return operation.type === 'delete' && costAt(copy.first, ref) ? null : 'gone'
   if (operation.type === 'set') return changeCost(copy, cost, operation)
@@ -121,7 +129,7 @@ function onCost(copy: WorkingCopy, ref: CostRef, operation: OnRow): Refusal | nu
   return null
 }
 
-function decide(copy: WorkingCopy, { sum: { block, start }, as, total }: DecideSum): Refusal | null {
+function decide(copy: WorkingCopy, { sum: { block, start }, as, total }: DecideSum): OperationRefusal | null {
   const sum = ifLeft(
     copy,
     sumsOfBlock(copy.first, block).find((one) => one.sum.start === start),
@@ -132,7 +140,7 @@ function decide(copy: WorkingCopy, { sum: { block, start }, as, total }: DecideS
   return null
 }
 
-function toKind(copy: WorkingCopy, operation: ChangeKind): Refusal | null {
+function toKind(copy: WorkingCopy, operation: ChangeRowKind): OperationRefusal | null {
   const { of, kind } = operation
   if ('kind' in of && of.kind === 'cost') {
     const cost = costNow(copy, of)
@@ -152,7 +160,11 @@ function toKind(copy: WorkingCopy, operation: ChangeKind): Refusal | null {
   return refusal
 }
 
-export function run(copy: WorkingCopy, operation: Operation, all: readonly Operation[]): Refusal | null {
+export function runOperation(
+  copy: WorkingCopy,
+  operation: Operation,
+  all: readonly Operation[],
+): OperationRefusal | null {
   if (copy.first.isWordsOnly && BEYOND_WORDS.has(operation.type)) return 'notSuggestible'
   if ('entry' in operation) {
     const { entry } = operation

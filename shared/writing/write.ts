@@ -1,5 +1,5 @@
 /** The writer's entry: a text and a list of operations in, a change out. It is pure, so new ids are passed in. */
-import { changedSince, decide, type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { changedSince, setDecision, type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { pinned, reachesParts } from '#shared/plan/decisions/lines.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
@@ -16,8 +16,8 @@ import { dropProse, isOwnLine } from './entries/deleteEntry.ts'
 import { entryIn } from './fields/entry.ts'
 import type { CellEdit } from './fields/row.ts'
 import { moveToMonthRow } from './schedule/monthRows.ts'
-import type { Operation, Passage, Refusal, RowRef, SetFields } from './operations.ts'
-import { run } from './run.ts'
+import type { Operation, BlockSpan, OperationRefusal, RowRef, SetFields } from './operations.ts'
+import { runOperation } from './run.ts'
 import { renumberRows } from './schedule/serials.ts'
 import { renameNotes, decisionsAfter } from './decisions/ofEntries.ts'
 import { type ExpectedSum, type ReadText, WorkingCopy } from './change/workingCopy.ts'
@@ -25,11 +25,11 @@ import { type ExpectedSum, type ReadText, WorkingCopy } from './change/workingCo
 export type Written = {
   change: Change
   /** The operations that the change leaves out, by their index. The caller decides whether to apply the rest. */
-  refused: Map<number, Refusal>
+  refused: Map<number, OperationRefusal>
 }
 
 /** The row or the words that an operation rewrites. Reordering has none, because its own order matters. */
-const targetOf = (operation: Operation): RowRef | Passage | null =>
+const targetOf = (operation: Operation): RowRef | BlockSpan | null =>
   operation.type === 'kind'
     ? operation.of
     : 'entry' in operation && operation.type !== 'reorder'
@@ -101,7 +101,7 @@ function followBalance(
 function changeOf(
   copy: WorkingCopy,
   operations: readonly Operation[],
-  refused: Map<number, Refusal>,
+  refused: Map<number, OperationRefusal>,
   stored: Decisions,
   record: typeof recordChange,
 ): Change | null {
@@ -111,14 +111,14 @@ function changeOf(
     const { length } = copy.expectedSums
     if (refused.has(index)) continue
     const isWritten = copy.attempt(() => {
-      const refusal = run(copy, operation, operations)
+      const refusal = runOperation(copy, operation, operations)
       if (refusal !== null) refused.set(index, refusal)
       return refusal === null
     })
     for (const sum of copy.expectedSums.slice(length)) causes.set(sum, index)
     if (isWritten) Object.assign(answers, renameNotes(copy, operation))
     if (isWritten && operation.type === 'costsInclude')
-      decide(answers, { about: 'costs', includeEntries: operation.entries })
+      setDecision(answers, { about: 'costs', includeEntries: operation.entries })
     if (isWritten && operation.type === 'drop' && operation.entry.kind !== 'cost' && operation.entry.span)
       Object.assign(answers, dropProse(copy.first, operation.entry.block, operation.entry.span))
   }
@@ -147,7 +147,7 @@ function writeWith(
   operations: readonly Operation[],
   newId: () => BlockId,
 ): Written {
-  const refused = new Map<number, Refusal>()
+  const refused = new Map<number, OperationRefusal>()
   const { decisions: stored } = text.front
   const isFollowed = Object.values(stored ?? {}).some(reachesParts)
   const first = isFollowed ? { ...text, front: { ...text.front, decisions: pinned(stored) } } : text

@@ -1,11 +1,11 @@
 /** Renames every row, sets and clears each of its fields, reads the whole plan again, and counts what does not hold. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type FieldName, isBlank, withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { type FieldName, isBlankValue, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { isSameBudget } from '#shared/reading/reader/sums/entryCost.ts'
 import { hasField, kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
-import { FIELDS_OF, hasValues, parseField, valuesIn } from '#shared/reading/reader/fields/values.ts'
+import { FIELDS_OF, hasValues, parseField, fieldValuesIn } from '#shared/reading/reader/fields/values.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { applyToText } from '#shared/writing/change/change.ts'
@@ -49,7 +49,7 @@ function valueFor(entry: Reading | undefined, name: FieldName, { lang }: Plan): 
 }
 
 function hasValue(reading: Reading, name: FieldName, words: string): boolean {
-  if (words === '') return !hasField(reading, name) && isBlank(reading.words?.[name] ?? '')
+  if (words === '') return !hasField(reading, name) && isBlankValue(reading.words?.[name] ?? '')
   const { time: _time, unit: _unit, recurrence, ...values } = parseField(kindOf(reading), name, words) ?? {}
   if (recurrence) return 'recurrence' in reading && reading.recurrence?.every === recurrence.every
   return Object.keys(values).length > 0 ? hasValues(reading, values) : reading.words?.[name] === words
@@ -58,7 +58,7 @@ function hasValue(reading: Reading, name: FieldName, words: string): boolean {
 const valuesOf = (one: Reading, without?: FieldName): string =>
   JSON.stringify([
     one.block,
-    FIELDS_OF[kindOf(one)].map((name) => name !== without && valuesIn(kindOf(one), name, one)),
+    FIELDS_OF[kindOf(one)].map((name) => name !== without && fieldValuesIn(kindOf(one), name, one)),
   ])
 
 /**

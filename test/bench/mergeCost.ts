@@ -6,9 +6,9 @@ import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
-import type { Changes } from '#shared/writing/fields/rewrite.ts'
+import type { ChangedWords } from '#shared/writing/fields/rewrite.ts'
 import type { Operation } from '#shared/writing/operations.ts'
-import { rowsOf } from '#shared/writing/change/rowValues.ts'
+import { taskAndCostRows } from '#shared/writing/change/rowValues.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
 import { lastReading } from '../../client/sync/merge/lastReading.ts'
@@ -33,11 +33,11 @@ const PLANS: [Layout, small: number, large: number][] = [
   ['costLines', 95, 995],
 ]
 
-type Edits = [row: number, changes: Changes | 'delete'][]
+type Edits = [row: number, changes: ChangedWords | 'delete'][]
 
 /** Each member edits three rows, and one of them is the other's too. A clash is two budgets for that row. */
 function editsOf(layout: Layout, isClash: boolean): [ours: Edits, theirs: Edits] {
-  const other: Changes = hasCosts(layout) ? { what: '讲课费' } : { owners: '孙丽' }
+  const other: ChangedWords = hasCosts(layout) ? { what: '讲课费' } : { owners: '孙丽' }
   return [
     [
       [1, { budget: '930元' }],
@@ -54,7 +54,7 @@ function editsOf(layout: Layout, isClash: boolean): [ours: Edits, theirs: Edits]
 
 function edited(client: number, base: Y.Doc, edits: Edits): Y.Doc {
   const [doc, text] = [fork(client, base), readText(blocksOfDoc(base))]
-  const rows = rowsOf(text).filter(({ kind }) => kind !== 'goal')
+  const rows = taskAndCostRows(text).filter(({ kind }) => kind !== 'goal')
   const operations = edits.flatMap(([at, changes]) =>
     rows.slice(at, at + 1).map(({ block, kind, index }): Operation => {
       const entry = { block, kind, index }

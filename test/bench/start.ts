@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import { buildDownloads, isTarget, TARGETS } from '../../server/plugins/office/download/archives.ts'
+import { buildDownloads, isTarget, DOWNLOAD_TARGETS } from '../../server/plugins/office/download/archives.ts'
 import { LinuxDesktop, openedBy, stopServer } from '../harness/desktop.ts'
 import { Server } from '../harness/relayProcess.ts'
 import { spread } from './figures.ts'
@@ -26,7 +26,7 @@ async function download(): Promise<void> {
   const desktop = new LinuxDesktop()
   try {
     const archives = await buildDownloads({
-      targets: Object.keys(TARGETS).filter(isTarget),
+      targets: Object.keys(DOWNLOAD_TARGETS).filter(isTarget),
       out: desktop.home,
     })
     for (const archive of archives)

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { planScope } from '../../server/store/record/journal.ts'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
-import { codeOf } from '#shared/record/adoption/code.ts'
-import { contentOf } from '#shared/text/digest.ts'
+import { checkCodeOf } from '#shared/record/adoption/code.ts'
+import { comparableContent } from '#shared/text/digest.ts'
 import { LoginMade } from '#shared/wire/api.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { adopt, post } from '../harness/adoption.ts'
@@ -52,7 +52,7 @@ test('[soak] [O9] the data folder is deleted, and the chair recovers the committ
   await expect.poll(() => textFor(chair, draft)).toContain('教工书画展甲')
   const records = () =>
     withStore(server, (store) => Promise.all([draft, adopted].map((id) => store.journal.all(planScope(id)))))
-  const before = { records: await records(), text: contentOf(await storedDoc(server, adopted)) }
+  const before = { records: await records(), text: comparableContent(await storedDoc(server, adopted)) }
   await server.stop('SIGKILL')
   await phone.status('offline').waitFor()
   await phone.append('教工书画展甲', '乙')
@@ -74,7 +74,7 @@ test('[soak] [O9] the data folder is deleted, and the chair recovers the committ
   await onPhone.shows('内部意见')
   await onPhone.text('2026年工会工作计划').click()
   const word = await onPhone.download('导出 Word')
-  expect(verifyDocx(word.buffer, TextDecoder, codeOf(fingerprint))).toMatchObject({
+  expect(verifyDocx(word.buffer, TextDecoder, checkCodeOf(fingerprint))).toMatchObject({
     answer: 'same',
     codeChecked: true,
   })
@@ -96,7 +96,9 @@ test('[soak] [O9] the data folder is deleted, and the chair recovers the committ
   await onDesk.shows('周主席用成员设备上的内容恢复了本委员会')
   await onDesk.item('做好备份').shows('已经备份')
 
-  expect({ records: await records(), text: contentOf(await storedDoc(server, adopted)) }).toEqual(before)
+  expect({ records: await records(), text: comparableContent(await storedDoc(server, adopted)) }).toEqual(
+    before,
+  )
   expect((await withStore(server, (store) => store.frozenTexts.sealOf(adopted)))?.recovered).toBe('original')
   await desk.openPlan(draft)
   await expect.poll(() => desk.editor.lines()).toEqual(lines)

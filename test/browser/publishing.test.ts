@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { codeOf } from '#shared/record/adoption/code.ts'
+import { checkCodeOf } from '#shared/record/adoption/code.ts'
 import { AdoptionInfo } from '#shared/wire/adoption.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { adopt } from '../harness/adoption.ts'
@@ -35,7 +35,7 @@ test('[soak] the chair publishes, a delegate objects, and the chair answers and 
 
 test('on plain http, anyone can verify a bundle against the minutes', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
-  const code = codeOf((await adopt(chair, plan)).fingerprint)
+  const code = checkCodeOf((await adopt(chair, plan)).fingerprint)
   const phone = await visit(chair, `/plan/${plan}`, PHONE)
   await phone.materials.open()
   expect(zipEntry(await phone.materials.download('会议记录'), 'word/footer1.xml')).toContain(code)

@@ -55,7 +55,7 @@ test(`[P7][T13] ${HTML_CASES} mutations of pasted HTML and ${TEXT_CASES} of text
       for (let index = 0; index < textCases; index++) {
         const { plain = '' } = sources.find((one) => one.plain !== '') ?? {}
         const mutated = mutate(plain)
-        attempt(`text ${index}`, () => reader.readText(mutated))
+        attempt(`text ${index}`, () => reader.readPastedText(mutated))
       }
       return failures
     },

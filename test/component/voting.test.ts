@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { PlanId } from '#shared/plan/ids.ts'
-import { codeOf } from '#shared/record/adoption/code.ts'
+import { checkCodeOf } from '#shared/record/adoption/code.ts'
 import { PRESETS } from '#shared/record/adoption/presets.ts'
 import type { MeetingChanges } from '#shared/record/meeting.ts'
 import { AdoptionInfo } from '#shared/wire/adoption.ts'
@@ -28,7 +28,7 @@ async function mountCommittee(options?: MountOptions): Promise<MountedPlan> {
 
 async function sealedCode({ id }: MountedPlan): Promise<string> {
   const { seal } = AdoptionInfo.parse(await asChair('GET', `/plans/${id}/adoption`))
-  return seal === null ? 'not sealed' : codeOf(seal.fingerprint)
+  return seal === null ? 'not sealed' : checkCodeOf(seal.fingerprint)
 }
 
 test('four buttons, by keyboard, record that five agreed and download the adopted Word file', async () => {
@@ -104,7 +104,7 @@ test('only this plan’s guests are offered a vote, one by one, and none who is 
 
 test('[soak] a printed adopted plan carries the date and the code, and a later 文号 can be added to its file', async () => {
   const plan = await mount(PLAN)
-  const code = codeOf((await adopt(await backend().user('chair'), PlanId.parse(plan.id))).fingerprint)
+  const code = checkCodeOf((await adopt(await backend().user('chair'), PlanId.parse(plan.id))).fingerprint)
   await plan.shows('2026年1月8日通过')
   const pages = await printedPages(plan.page)
   expect(pages[0]).toContain('计划(2026年1月8日工会委员会第三次会议通过)')

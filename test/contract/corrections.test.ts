@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { readRecordState } from '../../server/store/record/recordState.ts'
 import { loadProgress } from '../../server/plugins/year/progress/loadProgress.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { codeOf } from '#shared/record/adoption/code.ts'
+import { checkCodeOf } from '#shared/record/adoption/code.ts'
 import { PRESETS } from '#shared/record/adoption/presets.ts'
 import { Standing } from '#shared/record/standing.ts'
 import { PlanCreated } from '#shared/wire/api.ts'
@@ -64,7 +64,12 @@ describeEngines((databaseUrl) => {
     await expect(correct(chair, ballot, FAILS, ' ')).rejects.toThrow('malformed')
     await correct(chair, ballot, { yes: 4, no: 1, meeting: '第四次会议' }, '<b>抄错了</b>')
     expect(await get(reader, `/plans/${plan}`)).toMatchObject({ stage: 'in-force' })
-    for (const text of ['同意4票', '同意票原记“5”，更正为“4”', '&lt;b&gt;抄错了', codeOf(ballot.fingerprint)])
+    for (const text of [
+      '同意4票',
+      '同意票原记“5”，更正为“4”',
+      '&lt;b&gt;抄错了',
+      checkCodeOf(ballot.fingerprint),
+    ])
       expect(await page()).toContain(text)
 
     await correct(chair, ballot, FAILS)

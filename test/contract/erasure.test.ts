@@ -16,7 +16,7 @@ import type { EventId, PlanId } from '#shared/plan/ids.ts'
 import type { SummaryRef } from '#shared/plan/blocks/summaryRef.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { knownEvents } from '#shared/record/events.ts'
-import { verify } from '#shared/record/journal.ts'
+import { firstInvalidEvent } from '#shared/record/journal.ts'
 import type { ReportContent } from '#shared/record/progress/events.ts'
 import { replay } from '#shared/record/reduce.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
@@ -294,7 +294,7 @@ describeEngines((databaseUrl) => {
     expect(replay(knownEvents(events)).progress).toEqual((await state()).progress)
     // The bundle withholds the report that names a private file.
     expect(await verdictOf(chair, plan)).toBe('ok')
-    expect(await verify(planScope(plan), events, sha256, true)).not.toBeNull()
+    expect(await firstInvalidEvent(planScope(plan), events, sha256, true)).not.toBeNull()
   })
 
   test('[J8] [J10] the chair erases the comment and the name of a member who has left, but not her vote', async () => {

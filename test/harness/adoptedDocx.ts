@@ -1,7 +1,7 @@
 import type * as Y from 'yjs'
 import { exportPlan, type ExportSource } from '#shared/documents/export/exportPlan.ts'
 import type { ExportOptions } from '#shared/documents/export/formats.ts'
-import { codeOf } from '#shared/record/adoption/code.ts'
+import { checkCodeOf } from '#shared/record/adoption/code.ts'
 import { freeze } from '#shared/record/adoption/freeze.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 
@@ -14,7 +14,7 @@ export async function adoptedDocx(
   source: Partial<ExportSource> = {},
 ): Promise<AdoptedDocx> {
   const { canonical, fingerprint } = freeze(doc)
-  const adoption = { meeting: '教职工代表大会', date: '2027-01-08', code: codeOf(fingerprint) }
+  const adoption = { meeting: '教职工代表大会', date: '2027-01-08', code: checkCodeOf(fingerprint) }
   const frozen = parseFrozen(canonical)
   const file = await exportPlan(
     { id: 'plan', doc, now: new Date(0), frozen, adoption, ...source },

@@ -3,7 +3,7 @@ import type * as Y from 'yjs'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
-import type { Changes } from '#shared/writing/fields/rewrite.ts'
+import type { ChangedWords } from '#shared/writing/fields/rewrite.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import { readText, write } from '#shared/writing/write.ts'
 import { testId } from './ids.ts'
@@ -26,7 +26,7 @@ export function scheduleOf(may: readonly string[], september: readonly string[] 
   return doc
 }
 
-export type TaskEdit = [task: string, changes: Changes | 'delete']
+export type TaskEdit = [task: string, changes: ChangedWords | 'delete']
 
 /** A member's copy of `base` after her edits. A draft of suggestions `isWordsOnly`. */
 export function editedCopy(

@@ -1,9 +1,14 @@
 import * as Y from 'yjs'
 import { openWarnings } from '#shared/documents/polish/check.ts'
 import { withInstruction, writeLines } from '#shared/documents/polish/copy.ts'
-import { readRevision, type Scope, type Suggested, writeVersion } from '#shared/documents/polish/paste.ts'
+import {
+  readRevision,
+  type PasteScope,
+  type PastedSuggestions,
+  writeVersion,
+} from '#shared/documents/polish/paste.ts'
 import { planLines } from '#shared/documents/review/planLines.ts'
-import { sourcesOf } from '#shared/plugins/year/summary/sources.ts'
+import { summarySourcesOf } from '#shared/plugins/year/summary/sources.ts'
 import { suggestedText } from '#shared/record/threads.ts'
 import { markDraftedFrom } from '#shared/text/draftedFrom.ts'
 import type { FactWarning } from '#shared/text/factWarnings.ts'
@@ -50,16 +55,16 @@ export class PolishedPlan extends ReviewedPlan {
     return withInstruction(this.lines, 'zh-Hans', this.entered ? sheetOf(this.entered) : [])
   }
 
-  read(text: string, scope?: Scope): ReturnType<typeof readRevision> {
+  read(text: string, scope?: PasteScope): ReturnType<typeof readRevision> {
     return readRevision(text, this.doc, this.state, {
       people: ['王敏'],
-      sources: this.entered && sourcesOf(this.entered),
+      sources: this.entered && summarySourcesOf(this.entered),
       scope,
     })
   }
 
   /** As suggestions, even if it is the whole text. */
-  paste(text: string): Suggested | null {
+  paste(text: string): PastedSuggestions | null {
     const revision = this.read(text, 'part')
     if (revision?.scope !== 'part') return null
     for (const { events } of revision.items) for (const event of events) this.post(event)

@@ -8,7 +8,7 @@ import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { PlanCreated } from '#shared/wire/api.ts'
 import { TypedPlan } from '#shared/wire/routes/typedPlan.ts'
-import type { Row } from '#shared/writing/requests/operationSchema.ts'
+import type { RequestedRow } from '#shared/writing/requests/operationSchema.ts'
 import { readText } from '#shared/writing/write.ts'
 import { linesIn, planOf } from './operations.ts'
 import { type Answer, newId, type TestApp, Visitor } from './testApp.ts'
@@ -23,7 +23,7 @@ export async function createPlan(chair: Visitor, body: string): Promise<PlanId> 
 }
 
 /** The goal or item that has these words. */
-export function rowWith({ goals, monthly }: Plan, words: string): Row {
+export function rowWith({ goals, monthly }: Plan, words: string): RequestedRow {
   const row = [...monthly, ...goals].find(({ quote }) => quote.includes(words))
   if (row === undefined) throw new Error(`no row has ${words}`)
   return { block: row.block, kind: 'task' in row ? 'monthlyItem' : 'goal' }

@@ -9,7 +9,7 @@ import type { Baseline } from '#shared/record/progress/baseline.ts'
 import { type AdoptedVersion, buildBaseline } from '#shared/plugins/year/progress/baseline/build.ts'
 import { namingSentence } from '#shared/plugins/year/progress/baseline/names.ts'
 import type { ProgressEvent, ReportContent } from '#shared/record/progress/events.ts'
-import type { RosterEntry } from '#shared/plugins/year/progress/owners.ts'
+import type { PossibleOwner } from '#shared/plugins/year/progress/owners.ts'
 import { type Progress, rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
@@ -81,7 +81,7 @@ export const reported = (content: Partial<ReportContent>): ProgressEvent => ({
 export function progressOf(
   baseline: Baseline,
   bodies: ProgressEvent[],
-  roster: RosterEntry[] = [],
+  roster: PossibleOwner[] = [],
 ): Progress {
   const events = bodies.map((body, index) => ({ id: eventId(index), author: userId(0), at: index, body }))
   return rollUp(baseline, reduce(INITIAL_STATE, events).progress, roster)

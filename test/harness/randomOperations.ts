@@ -3,10 +3,10 @@ import { figureIn, sumOperation } from '../../client/features/answers/sums.ts'
 import type { TypedPlanState } from '../../client/editor/readings/typedPlan.ts'
 import { textOffsets } from '#shared/reading/reader/lines.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
-import { type AnyRow, rowsOf } from '#shared/writing/change/rowValues.ts'
+import { type AnyRow, taskAndCostRows } from '#shared/writing/change/rowValues.ts'
 import { sectionSums } from '#shared/writing/costs/sectionSums.ts'
 import { sumsOfPlan } from '#shared/writing/costs/sums.ts'
-import type { Changes } from '#shared/writing/fields/rewrite.ts'
+import type { ChangedWords } from '#shared/writing/fields/rewrite.ts'
 import type { Operation, RowRef, SumRef } from '#shared/writing/operations.ts'
 import type { OperationRequest } from '#shared/writing/requests/operationSchema.ts'
 import { testId } from './ids.ts'
@@ -114,7 +114,7 @@ export class Draws {
     this.text = text
     this.random = random
     this.words = text.plan.lang === 'en' ? ENGLISH : CHINESE
-    this.rows = rowsOf(text)
+    this.rows = taskAndCostRows(text)
   }
 
   private row(): RowRef | undefined {
@@ -126,7 +126,7 @@ export class Draws {
     return this.words.money(this.random.between(1, 90) * 100)
   }
 
-  private changes(kind: RowRef['kind']): Changes {
+  private changes(kind: RowRef['kind']): ChangedWords {
     const { random, words } = this
     const budget = this.money()
     if (kind === 'cost') return random.oneOf([{ what: random.oneOf(words.costs) }, { budget }])

@@ -4,7 +4,7 @@ import * as decoding from 'lib0/decoding'
 import { WebSocket } from 'ws'
 import * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { digestOf } from '#shared/text/digest.ts'
+import { docDigest } from '#shared/text/digest.ts'
 import { BODY } from '#shared/text/schema.ts'
 import {
   MESSAGE,
@@ -21,7 +21,7 @@ import type { Person } from './relayProcess.ts'
 
 /** Whether the relay's digest is this document's. */
 export const isDigestOf = (doc: Y.Doc, digest: Uint8Array): boolean =>
-  digestOf(doc, (content) => createHash('sha256').update(content).digest()).equals(digest)
+  docDigest(doc, (content) => createHash('sha256').update(content).digest()).equals(digest)
 
 /** A paragraph as an editor makes it. */
 export function paragraphOf(words: string): Y.XmlElement {

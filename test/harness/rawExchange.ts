@@ -2,7 +2,7 @@
 import * as decoding from 'lib0/decoding'
 import * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { Refusal } from '#shared/plan/validation/refusals.ts'
+import { RefusalBody } from '#shared/plan/validation/refusals.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { type Exchange, readFrames, writeExchange } from '#shared/wire/exchange.ts'
 import {
@@ -108,7 +108,7 @@ export class RawExchange {
       for (const frame of [...frames.filter((one) => !isDigest(one)), ...frames.filter(isDigest)])
         if (this.receive(frame, answer)) syncRequests += 1
       answer.gap = syncRequests > 1
-    } else answer.refusal = Refusal.parse(await response.json()).refusal
+    } else answer.refusal = RefusalBody.parse(await response.json()).refusal
     return answer
   }
 

@@ -2,7 +2,7 @@
 import * as Y from 'yjs'
 import type { Plan } from '#shared/plan/plan.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { contentOf as saidIn } from '#shared/text/digest.ts'
+import { comparableContent } from '#shared/text/digest.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { BODY, FRONT, NODES, SCHEMA_VERSION, TEXT_SCHEMA } from '#shared/text/schema.ts'
 import { testId } from './ids.ts'
@@ -32,7 +32,7 @@ export type Content = { said: string; plan: Plan }
 
 export function contentOf(doc: Y.Doc): Content {
   const { front, blocks } = blocksOfDoc(doc)
-  return { said: saidIn(doc), plan: readPlan(front, blocks) }
+  return { said: comparableContent(doc), plan: readPlan(front, blocks) }
 }
 
 export class Replica {

@@ -4,8 +4,8 @@ import type { ProgressEvent, ReportContent } from '#shared/record/progress/event
 import type { RowChoice, SummaryAnswers } from '#shared/record/summaryAnswers.ts'
 import { createContext } from '#shared/plugins/year/summary/context.ts'
 import { draftSummary } from '#shared/plugins/year/summary/draft.ts'
-import { type Entry as OutlineEntry, hashText } from '#shared/plugins/year/summary/entries.ts'
-import { outlineOf } from '#shared/plugins/year/summary/outline.ts'
+import { type SummaryEntry, hashText } from '#shared/plugins/year/summary/entries.ts'
+import { summaryOutlineOf } from '#shared/plugins/year/summary/outline.ts'
 import { baselineOf, progressOf, reported } from './progress.ts'
 
 export const THEMED_PLAN = `青禾中学工会2026年工作计划
@@ -76,7 +76,7 @@ type Options = {
 }
 
 /** What release 0.4 stored to say which state of a row a rewording replaces. */
-export const hashesOf = ({ row, sentences }: OutlineEntry): string[] =>
+export const hashesOf = ({ row, sentences }: SummaryEntry): string[] =>
   (sentences.length > 0 ? sentences : [[row.status, '', row.goal?.actual].join()]).map(hashText)
 
 /** What it stored for a ticked sentence of the plan. */
@@ -103,7 +103,7 @@ export function draft(
   return {
     ...summary,
     progress,
-    outline: outlineOf(createContext(progress, kind), answers.outline),
+    outline: summaryOutlineOf(createContext(progress, kind), answers.outline),
     text: summary.blocks.flatMap(({ cell, text }) => (cell ? [] : text)).join('\n'),
     table: [...rows.values()].map((cells) => cells.map(({ text }) => text).join('|')),
   }

@@ -6,7 +6,7 @@ import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { contentOf as saidIn } from '#shared/text/digest.ts'
+import { comparableContent } from '#shared/text/digest.ts'
 import { digestRequestFrame } from '#shared/wire/messages.ts'
 import type { Client } from './rawClient.ts'
 import { contentOf, type Kind, Replica } from './replica.ts'
@@ -207,7 +207,7 @@ async function askDigest(client: Client): Promise<void> {
 }
 
 async function expectKept(world: World, plan: PlanId, words: readonly string[]): Promise<void> {
-  const said = saidIn(await world.stored(plan))
+  const said = comparableContent(await world.stored(plan))
   expect(words.filter((one) => !said.includes(one))).toEqual([])
 }
 
@@ -231,7 +231,7 @@ async function expectEqual(
   const last = await world.open(plan, 0, 'ours')
   for (const client of [last, ...all.map((one) => one.client)]) {
     if (client === null) continue
-    await client.until(() => client.closed !== null || saidIn(client.doc) === whole.said)
+    await client.until(() => client.closed !== null || comparableContent(client.doc) === whole.said)
     // A stock client gets no access message and no digest.
     if (client.access !== null) await askDigest(client)
     expect(client.closed).toBeNull()

@@ -6,10 +6,10 @@ import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import type { NewEntry } from '../../client/editor/readings/fixRequest.ts'
 import type { TypedPlanState } from '../../client/editor/readings/typedPlan.ts'
-import type { Changes } from '../../client/features/fieldEditor/draft.ts'
-import type { Obstacle } from '../../client/features/fieldEditor/saveFields.ts'
+import type { FormChanges } from '../../client/features/fieldEditor/draft.ts'
+import type { SaveObstacle } from '../../client/features/fieldEditor/saveFields.ts'
 import { testId } from './ids.ts'
-import { draftOf, openEntry, saveFields, typedPlanOf } from './merge/clientModules.ts'
+import { entryDraftOf, openEntry, saveFields, typedPlanOf } from './merge/clientModules.ts'
 import { HeadlessEditor } from './merge/headlessEditor.ts'
 
 /** Of plain text or Markdown, which can have a table. */
@@ -40,20 +40,23 @@ export function rowWith(author: HeadlessEditor, words: string): TaskRow {
 function save(
   author: HeadlessEditor,
   ref: Parameters<typeof openEntry>[1],
-  changes: Changes,
-): Promise<Obstacle | null> {
+  changes: FormChanges,
+): Promise<SaveObstacle | null> {
   const opened = openEntry(typedOf(author), ref)
   if (opened === null) throw new Error('the entry is gone')
-  return saveFields(author.editor, draftOf(opened, changes))
+  return saveFields(author.editor, entryDraftOf(opened, changes))
 }
 
-export const setCell = (author: HeadlessEditor, words: string, changes: Changes): Promise<Obstacle | null> =>
-  save(author, rowWith(author, words), changes)
+export const setCell = (
+  author: HeadlessEditor,
+  words: string,
+  changes: FormChanges,
+): Promise<SaveObstacle | null> => save(author, rowWith(author, words), changes)
 
 export async function addRow(
   author: HeadlessEditor,
   entry: Partial<NewEntry>,
-  changes: Changes,
+  changes: FormChanges,
 ): Promise<BlockId> {
   const adding: NewEntry = { kind: 'monthlyItem', months: [], atCursor: false, ...entry }
   const block = testId()

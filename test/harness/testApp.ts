@@ -12,7 +12,7 @@ import { makeApp } from '../../server/http/app.ts'
 import type { Ops } from '../../server/ops/ops.ts'
 import { Relay } from '../../server/relay/relay.ts'
 import type { Deps } from '../../server/features/deps.ts'
-import { Compactor } from '../../server/store/compaction/compactor.ts'
+import { LogCompactor } from '../../server/store/compaction/compactor.ts'
 import { openDatabase } from '../../server/store/open.ts'
 import { randomId } from '../../server/store/secrets.ts'
 import { databaseFile, SqliteConnection } from '../../server/store/sqlite/connection.ts'
@@ -20,7 +20,7 @@ import { Store } from '../../server/store/store.ts'
 import { PLUGINS } from '../../server/plugins/index.ts'
 import type { ServerPlugin } from '../../server/plugins/types.ts'
 import { BlockId, EventId, PlanId } from '#shared/plan/ids.ts'
-import { Refusal } from '#shared/plan/validation/refusals.ts'
+import { RefusalBody } from '#shared/plan/validation/refusals.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import type { PlanEventBody } from '#shared/record/events.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
@@ -47,7 +47,7 @@ export class Answer {
 
   /** The status and the refusal code if there is one, such as `404 not-found`. */
   get said(): string {
-    const refusal = Refusal.safeParse(this.body)
+    const refusal = RefusalBody.safeParse(this.body)
     return refusal.success ? `${this.status} ${refusal.data.refusal}` : String(this.status)
   }
 }
@@ -155,7 +155,7 @@ export class TestApp {
     const onFault = (cause: unknown): void => void this.faults.push(cause)
     const ops = quietOps(store, this.folder, onFault, now)
     this.ops = ops
-    const compactor = new Compactor(store, onFault)
+    const compactor = new LogCompactor(store, onFault)
     this.relay = new Relay({ store: store.forRelay, compactor, epoch, now, onFault })
     this.deps = {
       store,

@@ -1,11 +1,11 @@
 /** The relay's validation without a relay. */
 import { TokenBucket } from '../../server/ops/limits/tokenBucket.ts'
-import { admit, conclude, type ValidatedFrame } from '../../server/relay/batch/validateFrame.ts'
+import { admitFrame, conclude, type ValidatedFrame } from '../../server/relay/batch/validateFrame.ts'
 import type { Connection } from '../../server/relay/connection/connection.ts'
 import { type ConnectionState, createConnectionState } from '../../server/relay/connection/connectionState.ts'
-import { PlanText } from '../../server/relay/planText.ts'
-import { Replica } from '../../server/relay/replica/replica.ts'
-import { type Candidate, TextIndex, type Verdict } from '../../server/relay/validate/textIndex.ts'
+import { RoomText } from '../../server/relay/planText.ts'
+import { WorkerReplica } from '../../server/relay/replica/replica.ts'
+import { type CandidateUpdate, TextIndex, type UpdateVerdict } from '../../server/relay/validate/textIndex.ts'
 import { PlanId, UserId } from '#shared/plan/ids.ts'
 import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
@@ -32,14 +32,17 @@ export function writerState(letter: string, download = UNLIMITED): ConnectionSta
 }
 
 /** A text over a log that the caller may extend. */
-export function textOver(log: readonly Uint8Array[]): PlanText {
+export function textOver(log: readonly Uint8Array[]): RoomText {
   const stored = (seq = log.length) => ({ snapshot: null, tail: log.slice(0, seq), seq })
-  return new PlanText(PLAN, stored(), { load: async (_plan, seq) => stored(seq) })
+  return new RoomText(PLAN, stored(), { load: async (_plan, seq) => stored(seq) })
 }
 
 /** Validates as a batch does: on the fast path, or else in a worker. */
-export async function submit(text: PlanText, update: Uint8Array): Promise<Verdict & { isFast: boolean }> {
-  const candidate: Candidate = { update, maxBytes: MAX_FRAME_BYTES, dryRun: false, barredClients: [] }
+export async function submit(
+  text: RoomText,
+  update: Uint8Array,
+): Promise<UpdateVerdict & { isFast: boolean }> {
+  const candidate: CandidateUpdate = { update, maxBytes: MAX_FRAME_BYTES, dryRun: false, barredClients: [] }
   const fast = text.validateFast(candidate)
   const verdict = fast ?? (await text.validateInWorker([candidate], USER))[0]
   if (verdict === undefined) throw new Error('the worker returned no verdict')
@@ -48,11 +51,11 @@ export async function submit(text: PlanText, update: Uint8Array): Promise<Verdic
 
 /** Runs the worker's validation on this thread. */
 export function validatorOver(log: readonly Uint8Array[]) {
-  const replica = new Replica(PLAN, log)
+  const replica = new WorkerReplica(PLAN, log)
   const index = new TextIndex()
   for (const update of log) index.addLogged(update)
   const validate = (update: Uint8Array, state = writerState('a')): ValidatedFrame => {
-    const admission = admit(
+    const admission = admitFrame(
       { state, nth: 1, step2: true, update, basis: null, missed: null, refusal: null, isCharged: true },
       false,
     )

@@ -8,7 +8,7 @@ import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { type Node, textOf } from '#shared/text/merge/node.ts'
 import { restoringChanges } from '#shared/text/merge/applying/restore.ts'
-import { Change } from '#shared/text/merge/storedChange.ts'
+import { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import {
   changeFaults,
@@ -25,7 +25,8 @@ import { WORD } from '../harness/merge/words.ts'
 
 type Body = readonly Node[]
 
-const stored = (changes: Change[]): Change[] => Change.array().parse(JSON.parse(JSON.stringify(changes)))
+const stored = (changes: StoredChange[]): StoredChange[] =>
+  StoredChange.array().parse(JSON.parse(JSON.stringify(changes)))
 const wordsOf = (body: Body): string[] => body.flatMap((node) => textOf(node).match(WORD) ?? [])
 
 function assertNone(...details: Parameters<typeof report>): void {
@@ -34,7 +35,7 @@ function assertNone(...details: Parameters<typeof report>): void {
 }
 
 /** Each change applies to its base. On the later text it applies rightly and once, or says what is in its way. */
-function checkLater(counts: Counts, changes: Change[], base: Edited, later: Edited): void {
+function checkLater(counts: Counts, changes: StoredChange[], base: Edited, later: Edited): void {
   for (const change of stored(changes)) {
     const [alone, result] = [applyChanges([change], base.body), applyChanges([change], later.body)]
     if (!('body' in alone))

@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { BODY } from '#shared/text/schema.ts'
-import { Replica } from '../../server/relay/replica/replica.ts'
+import { WorkerReplica } from '../../server/relay/replica/replica.ts'
 import { TextIndex } from '../../server/relay/validate/textIndex.ts'
 import { newPlanId } from '../harness/relayProcess.ts'
 
@@ -43,7 +43,7 @@ test('[W13] a stock client’s backlog is refused exactly if a colleague replace
       const log = Y.encodeStateAsUpdate(theirs)
       const index = new TextIndex()
       index.addLogged(log)
-      const { kind } = new Replica(newPlanId(), [log]).validate(
+      const { kind } = new WorkerReplica(newPlanId(), [log]).validate(
         {
           update: Y.encodeStateAsUpdate(ours, Y.encodeStateVector(theirs)),
           maxBytes: Infinity,

@@ -7,7 +7,7 @@ import { check } from '#shared/plan/check/check.ts'
 import { unpackCorrections } from '#shared/plan/decisions/correction.ts'
 import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
-import { COMPARED, contentOf } from '#shared/text/digest.ts'
+import { COMPARED, comparableContent } from '#shared/text/digest.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { storedFigures } from '#shared/upgrade/text/corrections/stored.ts'
@@ -92,7 +92,7 @@ test('[R9][W20] a reader’s copy and an exported file read the same, and have n
     Y.applyUpdate(sent, await presentState(doc, Y.encodeStateVector(sent)))
     writeBlocks(exported, source.front, [], exportedBody(doc))
     const { plan } = readingOf(doc)
-    expect(contentOf(sent, COMPARED, 'present')).toBe(contentOf(doc, COMPARED, 'present'))
+    expect(comparableContent(sent, COMPARED, 'present')).toBe(comparableContent(doc, COMPARED, 'present'))
     for (const copy of [sent, exported].map(readingOf)) {
       expect(copy.plan).toEqual(plan)
       expect(copy.findings.filter(({ kind }) => kind === 'fix-lapsed')).toEqual([])

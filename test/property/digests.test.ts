@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { docOf } from '../../server/store/text/apply.ts'
+import { docOfLog } from '../../server/store/text/apply.ts'
 import { PlanId } from '#shared/plan/ids.ts'
-import { contentOf } from '#shared/text/digest.ts'
+import { comparableContent } from '#shared/text/digest.ts'
 import { BODY, FRONT } from '#shared/text/schema.ts'
 
 const SEED = 20261121
@@ -88,11 +88,11 @@ test(`[W17] synced replicas, the log and its snapshot have the same digest input
         else if (doc !== undefined) edit(doc, one)
       }
       for (const who of docs.keys()) sync(who)
-      const relay = docOf(plan, log)
-      const snapshot = docOf(plan, [Y.encodeStateAsUpdate(relay)])
-      const merged = log.length === 0 ? relay : docOf(plan, [Y.mergeUpdates(log)])
-      const [content] = [relay, snapshot, merged, ...docs].map((doc) => contentOf(doc))
-      for (const doc of [snapshot, merged, ...docs]) expect(contentOf(doc)).toBe(content)
+      const relay = docOfLog(plan, log)
+      const snapshot = docOfLog(plan, [Y.encodeStateAsUpdate(relay)])
+      const merged = log.length === 0 ? relay : docOfLog(plan, [Y.mergeUpdates(log)])
+      const [content] = [relay, snapshot, merged, ...docs].map((doc) => comparableContent(doc))
+      for (const doc of [snapshot, merged, ...docs]) expect(comparableContent(doc)).toBe(content)
     }),
     { seed: SEED, numRuns: RUNS },
   )

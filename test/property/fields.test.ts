@@ -2,7 +2,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
-import { type FieldName, fieldsIn, runsOf } from '#shared/plan/fields/fields.ts'
+import { type FieldName, fieldsIn, fieldRuns } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { type EntryKind, FIELDS_OF, type FieldValues } from '#shared/reading/reader/fields/values.ts'
@@ -12,7 +12,7 @@ import { applyChoice } from '#shared/writing/merge/resolve.ts'
 import { FIRST_SEED, sampled } from '../harness/cases.ts'
 import { exportDoc, importDoc } from '../harness/exporting.ts'
 import { testId } from '../harness/ids.ts'
-import { draftOf, openEntry, saveFields, typedPlanOf } from '../harness/merge/clientModules.ts'
+import { entryDraftOf, openEntry, saveFields, typedPlanOf } from '../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../harness/merge/headlessEditor.ts'
 import { fork, threeWay } from '../harness/merge/replicas.ts'
 
@@ -105,7 +105,7 @@ async function save(
   const adding = { kind, months: kind === 'goal' ? [] : [5], atCursor: false }
   const opened = typed && openEntry(typed, { block, kind, index: 0, ...('what' in changes && { adding }) })
   if (!opened) throw new Error('no such entry')
-  expect(await saveFields(editor, draftOf(opened, changes))).toBeNull()
+  expect(await saveFields(editor, entryDraftOf(opened, changes))).toBeNull()
 }
 
 /** Sets fields on a device, and returns the last value of each, by entry and field. */
@@ -165,7 +165,7 @@ test.each(LANGS)(
         )
         expectValues(planOf(doc), new Map([...shared, ...our, ...their]))
         for (const { text } of blocksOfDoc(doc).blocks)
-          expect(runsOf(text, fieldsIn(text)).length).toBeLessThan(2)
+          expect(fieldRuns(text, fieldsIn(text)).length).toBeLessThan(2)
 
         for (const conflict of conflicts) expect(applyChoice(doc, conflict, 'ours')).toBe('applied')
         const decided = new Map([...shared, ...their, ...our])

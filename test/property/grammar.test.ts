@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { printChinese, valueOf } from '#shared/plan/numbering/numerals.ts'
+import { printChinese, numeralValue } from '#shared/plan/numbering/numerals.ts'
 import { sourceOf } from '#shared/plan/blocks/sourceOf.ts'
 import { goalsIn } from '#shared/reading/reader/goals/goals.ts'
 import { itemsInProse } from '#shared/reading/reader/items/prose.ts'
@@ -93,7 +93,7 @@ test('reads a percentage in every notation', () => {
 })
 
 test('Chinese numerals up to 99 round-trip', () => {
-  for (let value = 1; value < 100; value++) expect(valueOf(printChinese(value))).toBe(value)
+  for (let value = 1; value < 100; value++) expect(numeralValue(printChinese(value))).toBe(value)
 })
 
 /** Strings that, repeated, would make an ambiguous pattern backtrack. */

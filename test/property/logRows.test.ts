@@ -5,7 +5,7 @@ import * as Y from 'yjs'
 import { validateUpdate } from '../../server/relay/validate/validateUpdate.ts'
 import { toAppend, type BatchRow, groupIntoRows } from '../../server/relay/batch/rows.ts'
 import type { AcceptedFrame } from '../../server/relay/batch/validateFrame.ts'
-import { docOf } from '../../server/store/text/apply.ts'
+import { docOfLog } from '../../server/store/text/apply.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import { BODY, FRONT } from '#shared/text/schema.ts'
@@ -82,7 +82,7 @@ class Writer {
 const connectionOf = (writer: number) => writerState(String(writer))
 
 const contentOf = (updates: readonly Uint8Array[]): string[] => {
-  const doc = docOf(PLAN, updates)
+  const doc = docOfLog(PLAN, updates)
   const clocks = [...Y.decodeStateVector(Y.encodeStateVector(doc))].map(String).toSorted()
   return [doc.getXmlFragment(BODY).toJSON(), JSON.stringify(doc.getMap(FRONT).toJSON()), ...clocks]
 }
@@ -137,7 +137,7 @@ test('[W1][W2][W4] a batch’s merged rows are equivalent to its frames', () => 
         for (const row of merged) {
           expectRow(row)
           // Each row depends only on earlier rows, and is entirely new.
-          const verdict = validateUpdate(row.update, docOf(PLAN, log), MAX_FRAME_BYTES)
+          const verdict = validateUpdate(row.update, docOfLog(PLAN, log), MAX_FRAME_BYTES)
           expect(verdict.kind).toBe('new')
           if (verdict.kind === 'new') expect(verdict.log).toEqual(row.update)
           log.push(row.update)
@@ -146,7 +146,7 @@ test('[W1][W2][W4] a batch’s merged rows are equivalent to its frames', () => 
         rows += merged.length
       }
       expect(Y.decodeStateVector(text.vector())).toEqual(
-        Y.decodeStateVector(Y.encodeStateVector(docOf(PLAN, log))),
+        Y.decodeStateVector(Y.encodeStateVector(docOfLog(PLAN, log))),
       )
     }),
     { numRuns: sampled(50, 150) },

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { BlockId, EventId, UserId } from '#shared/plan/ids.ts'
 import { decide } from '#shared/record/decide.ts'
 import { PlanEventBody, StampedPlanEvent } from '#shared/record/events.ts'
-import { canonical, firstBroken, stamp, type Stamped, verify } from '#shared/record/journal.ts'
+import { canonical, firstBroken, stamp, type Stamped, firstInvalidEvent } from '#shared/record/journal.ts'
 import { INITIAL_STATE, reduce, replay } from '#shared/record/reduce.ts'
 import { keptByErasure } from '#shared/record/threadOutcomes.ts'
 import { threadOfRemark } from '#shared/record/threads.ts'
@@ -139,11 +139,11 @@ describe('the hash chain', () => {
       fc.asyncProperty(attempts, fc.nat(30), async (all, cut) => {
         const { events } = journalOf(all)
         events.forEach((event, index) => expect(event.seq).toBe(index + 1))
-        expect(await verify(SCOPE, events, sha256)).toBeNull()
+        expect(await firstInvalidEvent(SCOPE, events, sha256)).toBeNull()
         expect(await firstBroken(SCOPE, events.slice(0, cut), sha256)).toBeNull()
         const last = events[cut - 1]
         expect(await firstBroken(SCOPE, events.slice(cut), sha256, last)).toBeNull()
-        if (events.length > 0) expect(await verify('plan:other', events, sha256)).toBe(1)
+        if (events.length > 0) expect(await firstInvalidEvent('plan:other', events, sha256)).toBe(1)
       }),
     )
   })
@@ -172,7 +172,7 @@ describe('the hash chain', () => {
           fc.pre(canonical(tampered) !== canonical(events[index]))
           const journal: Stamped[] = events.with(index, StampedPlanEvent.parse(events[index]))
           journal[index] = tampered
-          expect(await verify(SCOPE, journal, sha256)).toBe(index + 1)
+          expect(await firstInvalidEvent(SCOPE, journal, sha256)).toBe(index + 1)
         },
       ),
       { numRuns: sampled(150, 300) },
@@ -192,13 +192,13 @@ describe('the hash chain', () => {
           swapped: events.toSpliced(index, 2, two, one),
         }
         for (const journal of Object.values(journals)) {
-          expect(await verify(SCOPE, journal, sha256)).toBe(index + 1)
+          expect(await firstInvalidEvent(SCOPE, journal, sha256)).toBe(index + 1)
         }
-        expect(await verify(SCOPE, events.toSpliced(index, 0, one), sha256)).toBe(index + 2)
+        expect(await firstInvalidEvent(SCOPE, events.toSpliced(index, 0, one), sha256)).toBe(index + 2)
         if (one.body !== null) {
           const emptied = events.with(index, { ...one, body: null, salt: null })
           const expected = one.body.kind === 'erase' ? erasedBy(one.body.event, events, index + 1) : index + 1
-          expect(await verify(SCOPE, emptied, sha256)).toBe(expected)
+          expect(await firstInvalidEvent(SCOPE, emptied, sha256)).toBe(expected)
         }
       }),
     )

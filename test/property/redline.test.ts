@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { redlineMarks } from '#shared/documents/review/redlineMarks.ts'
-import { type Piece, redlineOf } from '#shared/plan/compare/wordDifference.ts'
-import { drawnEdits, type Edit, shownWording } from '#shared/text/suggestion.ts'
+import { type DiffPiece, redlineOf } from '#shared/plan/compare/wordDifference.ts'
+import { drawnEdits, type WordingEdit, shownWording } from '#shared/text/suggestion.ts'
 
 /** Each family's members differ in little, which tempts a diff to keep the rest. */
 const FAMILIES = [
@@ -39,7 +39,11 @@ const versions = fc.array(unit, { minLength: 1, maxLength: 6 }).map((units) => (
 }))
 
 /** Checks that the pieces without `omitted` are the text, and that none ends inside a unit. */
-function expectWhole(pieces: readonly Piece[], omitted: Piece['kind'], { text, inside }: Built): void {
+function expectWhole(
+  pieces: readonly DiffPiece[],
+  omitted: DiffPiece['kind'],
+  { text, inside }: Built,
+): void {
   let rebuilt = ''
   for (const piece of pieces.filter(({ kind }) => kind !== omitted)) {
     rebuilt += piece.text
@@ -48,8 +52,8 @@ function expectWhole(pieces: readonly Piece[], omitted: Piece['kind'], { text, i
   expect(rebuilt).toBe(text)
 }
 
-function piecesOf(text: string, edits: readonly Edit[]): Piece[] {
-  const pieces = edits.flatMap(({ from, to, insert }, index): Piece[] => [
+function piecesOf(text: string, edits: readonly WordingEdit[]): DiffPiece[] {
+  const pieces = edits.flatMap(({ from, to, insert }, index): DiffPiece[] => [
     { kind: 'same', text: text.slice(edits[index - 1]?.to ?? 0, from) },
     { kind: 'removed', text: text.slice(from, to) },
     { kind: 'added', text: insert },
@@ -58,7 +62,7 @@ function piecesOf(text: string, edits: readonly Edit[]): Piece[] {
 }
 
 /** The fewest characters that a suggestion could quote. */
-function narrowest(before: string, after: string): Edit {
+function narrowest(before: string, after: string): WordingEdit {
   const length = Math.min(before.length, after.length)
   let [from, kept] = [0, 0]
   while (from < length && before[from] === after[from]) from++

@@ -6,7 +6,7 @@ import { totalBudget } from '#shared/reading/budget/total.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { applyToText } from '#shared/writing/change/change.ts'
-import type { Operation, Refusal, RowRef } from '#shared/writing/operations.ts'
+import type { Operation, OperationRefusal, RowRef } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
 import { sampled, scenario } from '../harness/cases.ts'
@@ -44,7 +44,7 @@ const KINDS = ['goal', 'monthlyItem', 'cost'] as const
 type Row = { kind: RowRef['kind']; title: string; value: number | undefined }
 /** What the author sees. `budget` leaves out a 合计, which follows the costs. */
 type Seen = { rows: Row[]; budget: number | undefined; includesEntries: boolean | null }
-type Move = { operations: Operation[]; meant: Seen; refused?: Refusal }
+type Move = { operations: Operation[]; meant: Seen; refused?: OperationRefusal }
 
 /** The words stay as they are, so the kinds differ in whether a title shows the month and the sum among them. */
 const bare = (title: string): string => title.replace(/^\d+月|(?:，经费|：)?\d+元$/gu, '')

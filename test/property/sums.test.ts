@@ -3,9 +3,9 @@ import { expect, test } from 'vitest'
 import { SUM_ROLES } from '#shared/plan/decisions/decision.ts'
 import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { sumDecision } from '#shared/plan/decisions/parts.ts'
-import { type Entry, totalBudget } from '#shared/reading/budget/total.ts'
+import { type BudgetEntry, totalBudget } from '#shared/reading/budget/total.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { sumsIn } from '#shared/reading/reader/values/proseSums.ts'
+import { sumsInProse } from '#shared/reading/reader/values/proseSums.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText } from '#shared/writing/write.ts'
 import { sampled } from '../harness/cases.ts'
@@ -94,14 +94,14 @@ function rolesIn({ plan, text }: ReadText) {
     leftOut: budget?.leftOut ?? [],
   }
   return text.blocks.flatMap((block) =>
-    sumsIn(block.text).map(({ start, end, amount }) => {
+    sumsInProse(block.text).map(({ start, end, amount }) => {
       const words = block.text.slice(start, end)
       const roles = Object.entries(lists).flatMap(([role, sums]) =>
         sums
           .filter((one) => one.block === block.id && one.start < end && start < one.start + one.quote.length)
           .map(() => role),
       )
-      const isBudget = (entry: Entry) =>
+      const isBudget = (entry: BudgetEntry) =>
         entry.amount?.value === amount.value || entry.words?.budget?.includes(words)
       const isOnlyWorking = counted.every((entry) => entry.amount?.value !== amount.value) && roles.length > 0
       return { words, roles: counted.some(isBudget) && !isOnlyWorking ? [...roles, 'counted'] : roles }

@@ -5,9 +5,15 @@ import { readPlan } from '#shared/reading/reader/read.ts'
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import type { Changes } from '../../client/features/fieldEditor/draft.ts'
+import type { FormChanges } from '../../client/features/fieldEditor/draft.ts'
 import { sampled, scenario } from '../harness/cases.ts'
-import { draftOf, openEntry, renamedOwner, saveEntries, saveFields } from '../harness/merge/clientModules.ts'
+import {
+  entryDraftOf,
+  openEntry,
+  renamedOwner,
+  saveEntries,
+  saveFields,
+} from '../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../harness/merge/headlessEditor.ts'
 import { Writer as Random } from '../harness/merge/words.ts'
 import { addRow, docOf, rowsOf, typedOf } from '../harness/taskRows.ts'
@@ -72,7 +78,7 @@ function anyChange(
   names: readonly string[],
   random: Random,
   kinds = 3,
-): { changes: Changes; values: Partial<Values> } {
+): { changes: FormChanges; values: Partial<Values> } {
   const [name, month, budget] = [random.oneOf(names), random.between(1, 12), random.between(1, 90) * 100]
   return random.oneOf(
     [
@@ -99,7 +105,7 @@ const editCell: Step = async (author, { names }, random) => {
   const { changes, values } = anyChange(names, random)
   const opened = openEntry(typedOf(author), row)
   if (opened === null) throw new Error(`${row.key} does not open`)
-  expect(await saveFields(author.editor, draftOf(opened, changes))).toBeNull()
+  expect(await saveFields(author.editor, entryDraftOf(opened, changes))).toBeNull()
   expectValues(author, before, (one) => one === row && values)
 }
 

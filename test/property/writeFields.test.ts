@@ -2,13 +2,13 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { isBlank, withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { isBlankValue, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { entryIn, placedOf } from '#shared/writing/fields/entry.ts'
 import { isSameBudget } from '#shared/reading/reader/sums/entryCost.ts'
 import type { TaskRow } from '#shared/reading/table/table.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { hasField } from '#shared/reading/reader/fields/spans.ts'
-import { FIELDS_OF, valuesIn } from '#shared/reading/reader/fields/values.ts'
+import { FIELDS_OF, fieldValuesIn } from '#shared/reading/reader/fields/values.ts'
 import { rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
@@ -117,7 +117,7 @@ test.each(['zh-Hans', 'en'] as const)('a write holds, and changes nothing else: 
         for (const [at, { kind, reading }] of after.entries()) {
           const isOwn = before[at] === own
           if (isOwn && words === '')
-            expect([hasField(reading, name), isBlank(reading.words?.[name] ?? '')], change).toEqual([
+            expect([hasField(reading, name), isBlankValue(reading.words?.[name] ?? '')], change).toEqual([
               false,
               true,
             ])
@@ -127,7 +127,7 @@ test.each(['zh-Hans', 'en'] as const)('a write holds, and changes nothing else: 
           const isShared =
             name === 'budget' && words !== '' && own.reading.amount && isSameBudget(own.reading, old)
           for (const kept of FIELDS_OF[kind].filter((one) => one !== name || !(isOwn || isShared)))
-            expect(valuesIn(kind, kept, reading), change).toEqual(valuesIn(kind, kept, old))
+            expect(fieldValuesIn(kind, kept, reading), change).toEqual(fieldValuesIn(kind, kept, old))
         }
       }
     },

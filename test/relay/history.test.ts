@@ -5,7 +5,7 @@ import { restore as restoreCommand } from '../../server/cli/restore.ts'
 import { verifyLog } from '../../server/cli/verifyLog.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { BODY } from '#shared/text/schema.ts'
-import { Deletion, Version } from '#shared/wire/history.ts'
+import { Deletion, SavedVersion } from '#shared/wire/history.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { runCommand } from '../harness/runCommand.ts'
 import { type TestServer, startTestServer } from '../harness/testServer.ts'
@@ -31,7 +31,7 @@ async function deleteMost(client: RawClient): Promise<void> {
 async function textOf(person: Person, plan: PlanId, { seq }: { seq: number }): Promise<string> {
   const answer = await (await person.request('GET', `/plans/${plan}/versions/${seq}`)).json()
   const doc = new Y.Doc()
-  Y.applyUpdate(doc, new Uint8Array(Buffer.from(Version.parse(answer).state, 'base64')))
+  Y.applyUpdate(doc, new Uint8Array(Buffer.from(SavedVersion.parse(answer).state, 'base64')))
   return doc.getXmlFragment(BODY).toJSON()
 }
 

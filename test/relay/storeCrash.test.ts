@@ -7,7 +7,7 @@ import * as Y from 'yjs'
 import { z } from 'zod'
 import { databaseFile, SqliteConnection } from '../../server/store/sqlite/connection.ts'
 import { SCHEMA } from '../../server/store/sqlite/migrate.ts'
-import { docOf } from '../../server/store/text/apply.ts'
+import { docOfLog } from '../../server/store/text/apply.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { sampled, scenario } from '../harness/cases.ts'
@@ -120,7 +120,7 @@ async function expectIntact(folder: string, plan: PlanId, text: string): Promise
   const store = storeOn(db)
   expect((await store.texts.load(plan)).doc.getXmlFragment(BODY).toJSON()).toBe(text)
   const bodies = db.all('SELECT body FROM log WHERE plan = ? ORDER BY seq', plan)
-  const whole = docOf(
+  const whole = docOfLog(
     plan,
     bodies.map((row) => Body.parse(row).body),
   )

@@ -5,7 +5,7 @@ import { failFast } from '#shared/plan/validation/failFast.ts'
 import { MAX_JSON_BYTES, MAX_STRUCTURE_BYTES } from '#shared/plan/validation/limits.ts'
 import { exceededLimit } from '#shared/wire/exceededLimit.ts'
 import { structureOf } from '../../server/lib/jsonStructure.ts'
-import { validate } from '../../server/http/routes/body.ts'
+import { parseRequestPart } from '../../server/http/routes/body.ts'
 import { bodyWith, invalidItems, JSON_ROUTES, positionsIn, sampleOf } from '../harness/longBodies.ts'
 import { ANCHOR, newId, TestApp } from '../harness/testApp.ts'
 import { upload } from './recovery/firstRun.ts'
@@ -24,7 +24,7 @@ test.for(ROUTES)('$method $path parses valid items as its schema does', ({ body,
   for (const position of positions) {
     const value = bodyWith(position, [sampleOf(position.item), sampleOf(position.item)])
     expect(body.safeParse(value).error?.issues, position.path).toBeUndefined()
-    expect(JSON.stringify(validate(body, value, 'body'))).toBe(JSON.stringify(body.parse(value)))
+    expect(JSON.stringify(parseRequestPart(body, value, 'body'))).toBe(JSON.stringify(body.parse(value)))
   }
 })
 

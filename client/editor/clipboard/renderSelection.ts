@@ -1,7 +1,7 @@
 import type { Node } from '@tiptap/pm/model'
 import type { EditorState, Selection } from '@tiptap/pm/state'
 import { CellSelection } from '@tiptap/pm/tables'
-import { NO_CONTEXT, renderNode } from '#shared/reading/render/nodes.ts'
+import { NO_RENDER_CONTEXT, renderNode } from '#shared/reading/render/nodes.ts'
 import { blockContexts } from '#shared/reading/paper/render.ts'
 import type { RenderedBlock } from '#shared/reading/render/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
@@ -31,7 +31,7 @@ export function renderSelection(state: EditorState, selection: Selection): Rende
     const content = selection.content().content.content.map(toJson)
     return renderNode(
       content[0]?.type === NODES.table ? content[0] : { type: NODES.table, content },
-      NO_CONTEXT,
+      NO_RENDER_CONTEXT,
     )
   }
   const { from, to, $from } = selection
@@ -42,14 +42,14 @@ export function renderSelection(state: EditorState, selection: Selection): Rende
     const part = cutNode(ancestor, from - $from.start(depth), to - $from.start(depth))
     // Text from inside one cell or list item is copied without its container.
     const nodes = ancestor.type.isInGroup('block') ? [part] : (part.content ?? [])
-    return nodes.flatMap((node) => renderNode(node, NO_CONTEXT))
+    return nodes.flatMap((node) => renderNode(node, NO_RENDER_CONTEXT))
   }
 
   const typed = typedPlanOf(state)
   const contexts = (typed === undefined ? [] : blockContexts(typed.front, typed.blocks, typed.plan)).values()
   const blocks: RenderedBlock[] = []
   state.doc.forEach((node, position) => {
-    const context = (node.isTextblock ? contexts.next().value : undefined) ?? NO_CONTEXT
+    const context = (node.isTextblock ? contexts.next().value : undefined) ?? NO_RENDER_CONTEXT
     const start = position + 1
     const end = start + node.content.size
     if (to <= (node.isLeaf ? position : start) || from >= end) return

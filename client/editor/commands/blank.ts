@@ -3,7 +3,7 @@ import type { Node } from '@tiptap/pm/model'
 import { Selection } from '@tiptap/pm/state'
 import { NODES } from '#shared/text/schema.ts'
 import { commonWords } from '../../i18n/common.ts'
-import { isTitle } from './title.ts'
+import { isTitleNode } from './title.ts'
 
 const isHeading = (node: Node): boolean => node.type.name === NODES.heading
 
@@ -19,7 +19,7 @@ function isBlank(doc: Node): boolean {
 /** Whether the plan has nothing but a title. */
 export const isBlankPlan = (doc: Node): boolean =>
   doc.children.every(
-    (node, index) => (index === 0 && isTitle(node)) || (node.isTextblock && node.content.size === 0),
+    (node, index) => (index === 0 && isTitleNode(node)) || (node.isTextblock && node.content.size === 0),
   )
 
 const PLACEHOLDERS = Object.values(commonWords).map(

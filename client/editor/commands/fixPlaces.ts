@@ -1,15 +1,15 @@
 import type { Editor } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
-import type { Place } from '#shared/reading/proofreading/finding.ts'
+import type { ProofPlace } from '#shared/reading/proofreading/finding.ts'
 import { namesItsText } from '#shared/text/passages.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { inlineText, replaceText } from './replaceText.ts'
 
-export type Line = { start: number; text: string }
+export type LineAtOffset = { start: number; text: string }
 
 /** Each block's lines with their positions. A cell or list item may have several. */
-export function linesByBlock(root: Node, rootPosition = -1): Map<unknown, Line[]> {
-  const lines = new Map<unknown, Line[]>()
+export function linesByBlock(root: Node, rootPosition = -1): Map<unknown, LineAtOffset[]> {
+  const lines = new Map<unknown, LineAtOffset[]>()
   const visit = (node: Node, position: number, holder: unknown): void => {
     const id: unknown = namesItsText(node.type.name) ? node.attrs['id'] : holder
     if (!node.isTextblock) return node.forEach((child, offset) => visit(child, position + 1 + offset, id))
@@ -21,7 +21,10 @@ export function linesByBlock(root: Node, rootPosition = -1): Map<unknown, Line[]
 }
 
 /** Where a place is now; null if its words have changed. */
-export function rangeIn(lines: readonly Line[], { start, text }: Place): { from: number; to: number } | null {
+export function rangeIn(
+  lines: readonly LineAtOffset[],
+  { start, text }: ProofPlace,
+): { from: number; to: number } | null {
   let offset = start
   for (const line of lines.filter((one) => one.text !== '')) {
     if (offset <= line.text.length)
@@ -34,7 +37,7 @@ export function rangeIn(lines: readonly Line[], { start, text }: Place): { from:
 }
 
 /** Writes the places' replacements, except where the words were edited meanwhile. Call it inside `asOneUndo`. */
-export function fixPlaces(editor: Editor, places: readonly Place[]): void {
+export function fixPlaces(editor: Editor, places: readonly ProofPlace[]): void {
   const lines = linesByBlock(editor.state.doc)
   const edits = places.flatMap((place): TextEdit[] => {
     const { text, replacement = text } = place

@@ -13,7 +13,7 @@ export const isListEntry = (node?: Node | null): boolean => isItem(node) || node
 /** The number or dash in a paragraph's text. */
 export const textMarker = (node: Node): string => (isParagraph(node) ? listMarker(inlineText(node)) : '')
 
-export const isListLine = (node?: Node | null): boolean =>
+export const isListNode = (node?: Node | null): boolean =>
   Boolean(node && (isListEntry(node) || textMarker(node)))
 
 /** The line with another marker; null is an entry's automatic number. `words` replace its own. */

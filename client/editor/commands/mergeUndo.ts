@@ -12,11 +12,11 @@ import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { BODY, FRONT } from '#shared/text/schema.ts'
 import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
-import { type AnyRow, followRows, rowsOf, valueOf } from '#shared/writing/change/rowValues.ts'
+import { type AnyRow, followRows, taskAndCostRows, shownValue } from '#shared/writing/change/rowValues.ts'
 import { readText } from '#shared/writing/write.ts'
-import type { Reverse, Snapshot } from '../yjs/undo.ts'
+import type { Reverse, UndoSnapshot } from '../yjs/undo.ts'
 
-function docOf({ body, front }: Snapshot): Y.Doc {
+function docOf({ body, front }: UndoSnapshot): Y.Doc {
   const doc = new Y.Doc()
   prosemirrorToYXmlFragment(body, doc.getXmlFragment(BODY))
   for (const [key, value] of Object.entries(front)) doc.getMap(FRONT).set(key, value)
@@ -29,7 +29,7 @@ function treeOf(doc: Y.Doc): Tree {
   return { front, body: body.map(withoutSource) }
 }
 
-const rowsIn = (doc: Y.Doc): AnyRow[] => rowsOf(readText(blocksOfDoc(doc)))
+const rowsIn = (doc: Y.Doc): AnyRow[] => taskAndCostRows(readText(blocksOfDoc(doc)))
 
 /** The titles of the rows that the step added, changed or removed, and that `current` does not have as `before` does. */
 function rowsLeft(before: Y.Doc, after: Y.Doc, current: Y.Doc): string[] {
@@ -40,7 +40,7 @@ function rowsLeft(before: Y.Doc, after: Y.Doc, current: Y.Doc): string[] {
   const changed = rows.flatMap((row) => {
     const [wanted, own] = [old.get(row), now.get(row)]
     const lacks = (one: AnyRow, field: FieldName): boolean =>
-      valueOf(one, field) !== (wanted && valueOf(wanted, field))
+      shownValue(one, field) !== (wanted && shownValue(wanted, field))
     if (own === undefined) return wanted && !hasSameCells(wanted.cells, row.cells) ? row.cells.title : []
     const isRenamed = wanted && ![row, own].some(({ cells }) => cells.title === wanted.cells.title)
     return isRenamed || FIELD_NAMES.some((field) => lacks(row, field) && lacks(own, field))

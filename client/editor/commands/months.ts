@@ -9,7 +9,7 @@ import { editsOfMove } from '#shared/writing/entries/setFields.ts'
 import { inlineText } from './replaceText.ts'
 
 /** The calendar months of an item, 1 to 12. */
-export const monthsOf = (node: Node): number[] =>
+export const itemMonths = (node: Node): number[] =>
   String(node.attrs['months'] ?? '')
     .split(',')
     .filter((part) => part !== '')
@@ -23,7 +23,7 @@ export function changeOfMonths(
   const text = inlineText(item)
   const times = correctionsOf(packCorrections(item.attrs)).filter(({ field }) => field === 'due')
   return {
-    edits: editsOfMove(text, monthsOf(item), months, langOf([text])),
+    edits: editsOfMove(text, itemMonths(item), months, langOf([text])),
     attrs: { ...removalOf(times), months: months.join() },
   }
 }

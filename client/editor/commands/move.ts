@@ -5,13 +5,13 @@ import { NODES } from '#shared/text/schema.ts'
 import {
   insertAbove,
   isItem,
-  isListLine,
+  isListNode,
   isParagraph,
   markerOf,
   SUPPLIES_NUMBERS,
   withMarker,
 } from './listLines.ts'
-import { monthsOf, withMonths } from './months.ts'
+import { itemMonths, withMonths } from './months.ts'
 
 /** A range of top-level blocks. */
 export type BlockRange = { first: number; count: number }
@@ -31,7 +31,7 @@ export function sectionAt(doc: Node, first: number): BlockRange {
 }
 
 /** The position of a top-level block. */
-export function startOf(doc: Node, index: number): number {
+export function topLevelPosition(doc: Node, index: number): number {
   let position = 0
   for (let at = 0; at < index; at++) position += doc.child(at).nodeSize
   return position
@@ -46,7 +46,7 @@ const isSameMonth = (a: Node, b: Node): boolean => a.attrs['months'] === b.attrs
 function lineBeside(line: Node, host: Node, isOtherSection: boolean): Node {
   const areItems = isItem(line) && isItem(host)
   const isOtherMonth = areItems && !isSameMonth(line, host)
-  const moved = isOtherMonth ? withMonths(line, monthsOf(host)) : line
+  const moved = isOtherMonth ? withMonths(line, itemMonths(host)) : line
   const attrs = areItems ? { ...moved.attrs, monthHeading: null } : moved.attrs
   const hostMarker = markerOf(host) ?? (isParagraph(line) ? markerOf(line) : null)
   return withMarker(moved, isOtherMonth || isOtherSection ? hostMarker : markerOf(line), undefined, attrs)
@@ -65,20 +65,20 @@ export function moveSpan(
   const { doc, selection, tr } = editor.state
   const only = count === 1 ? doc.maybeChild(first) : null
   const neighbours = [to - 1, to].flatMap((at) => (at === first ? [] : (doc.maybeChild(at) ?? [])))
-  const hosts = isListLine(only)
-    ? neighbours.filter((node) => isListLine(node) && isItem(node) === isItem(only))
+  const hosts = isListNode(only)
+    ? neighbours.filter((node) => isListNode(node) && isItem(node) === isItem(only))
     : []
   const host = hosts.at(joins === 'above' ? 0 : -1)
   const isBelow = host === doc.maybeChild(to)
   const changesMonth = only && host && isBelow === (joins === 'below') && !isSameMonth(only, host)
   if (first < 0 || to < 0 || to > doc.childCount || (to >= first && to <= first + count && !changesMonth))
     return false
-  const start = startOf(doc, first)
-  const { content } = doc.slice(start, startOf(doc, first + count))
+  const start = topLevelPosition(doc, first)
+  const { content } = doc.slice(start, topLevelPosition(doc, first + count))
   const isInside = selection.from > start && selection.from < start + content.size
   const isOtherSection = headingAbove(doc, first) !== headingAbove(doc, to - 1)
   const nodes = only && host ? Fragment.from(lineBeside(only, host, isOtherSection)) : content
-  const at = tr.delete(start, start + content.size).mapping.map(startOf(doc, to))
+  const at = tr.delete(start, start + content.size).mapping.map(topLevelPosition(doc, to))
   if (isBelow && isItem(host)) insertAbove(tr, at, nodes.content)
   else tr.insert(at, nodes)
   // Markers and months change at the start of a line, so the cursor keeps its distance from the end.
@@ -132,7 +132,7 @@ export function changeLevel(editor: Editor, index: number, direction: -1 | 1): b
     levels.some((level) => level > 0 && (level + direction < 1 || level + direction > 4))
   )
     return false
-  let position = startOf(doc, first)
+  let position = topLevelPosition(doc, first)
   for (const [at, level] of levels.entries()) {
     const node = doc.child(first + at)
     if (level > 0) tr.setNodeMarkup(position, null, { ...node.attrs, level: level + direction, number: null })

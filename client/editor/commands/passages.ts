@@ -2,7 +2,7 @@
 import type { EditorState } from '@tiptap/pm/state'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { namesItsText } from '#shared/text/passages.ts'
-import type { Passage } from '#shared/writing/operations.ts'
+import type { BlockSpan } from '#shared/writing/operations.ts'
 import { labelledTextOf } from '../readings/typedPlan.ts'
 import { linesByBlock } from './fixPlaces.ts'
 
@@ -22,11 +22,11 @@ function selectedRanges({ selection, doc }: EditorState): Range[] {
 }
 
 /** The words of these ranges, as offsets in their blocks. */
-export function passagesIn(state: EditorState, ranges: readonly Range[]): Passage[] {
+export function passagesIn(state: EditorState, ranges: readonly Range[]): BlockSpan[] {
   const lines = linesByBlock(state.doc)
   return (labelledTextOf(state)?.blocks ?? []).flatMap(({ id: block, kind }) => {
     let offset = 0
-    return (lines.get(block) ?? []).flatMap(({ start, text }): Passage[] => {
+    return (lines.get(block) ?? []).flatMap(({ start, text }): BlockSpan[] => {
       const shift = offset - start
       // A cell's text leaves out its empty lines.
       if (text !== '' || kind !== 'cell') offset += text.length + 1
@@ -37,7 +37,7 @@ export function passagesIn(state: EditorState, ranges: readonly Range[]): Passag
   })
 }
 
-export const selectedPassages = (state: EditorState): Passage[] => passagesIn(state, selectedRanges(state))
+export const selectedPassages = (state: EditorState): BlockSpan[] => passagesIn(state, selectedRanges(state))
 
 /** The depth of the cursor's block: its cell or list item, or else its paragraph. 0 beside an image. */
 export function depthOfBlock({ selection: { $from } }: EditorState): number {

@@ -9,12 +9,12 @@ import { NODES } from '#shared/text/schema.ts'
 import { labelledTextOf, readerOf } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { asOneUndo } from '../yjs/undo.ts'
-import { changeOfMonths, monthsOf } from './months.ts'
+import { changeOfMonths, itemMonths } from './months.ts'
 import { replaceText } from './replaceText.ts'
 
-export type Task = { id: BlockId; node: Node; position: number }
+export type MonthTask = { id: BlockId; node: Node; position: number }
 /** A heading as it is drawn, and the items below it. */
-export type DrawnMonth = { words: string; tasks: [Task, ...Task[]] }
+export type DrawnMonth = { words: string; tasks: [MonthTask, ...MonthTask[]] }
 
 const isItem = (node: Node | null | undefined): node is Node => node?.type.name === NODES.monthlyItem
 
@@ -42,7 +42,7 @@ export function drawnMonths(state: EditorState): DrawnMonth[] {
 export const drawnMonthWith = (state: EditorState, item: unknown): DrawnMonth | undefined =>
   drawnMonths(state).find(({ tasks }) => tasks.some(({ id }) => id === item))
 
-function taskOf({ doc }: EditorState, id: BlockId): Task {
+function taskOf({ doc }: EditorState, id: BlockId): MonthTask {
   const index = doc.children.findIndex(({ attrs }) => attrs['id'] === id)
   return { id, node: doc.child(index), position: doc.resolve(0).posAtIndex(index) }
 }
@@ -98,7 +98,7 @@ function numberedHeading(words: string): Read | null {
 
 /** Reads her words in the way that the old ones were read: 1、2月份 may be two months, or February with its number. */
 function readHeading(words: string, { words: old, tasks: [{ node }] }: DrawnMonth): Read | null {
-  const months = monthsOf(node).join()
+  const months = itemMonths(node).join()
   if (months === '' || monthHeadingOf(old)?.months.join() === months)
     return monthHeadingOf(words) ?? numberedHeading(words)
   const heading = numberedHeading(words) ?? monthHeadingOf(words)
@@ -151,7 +151,7 @@ export function retypeMonth(editor: Editor, month: DrawnMonth, typed: string): b
   asOneUndo(editor, () => {
     if (words === '') {
       const above = editor.state.doc.resolve(position).nodeBefore
-      setMonths(editor, month, isItem(above) ? monthsOf(above) : [], null)
+      setMonths(editor, month, isItem(above) ? itemMonths(above) : [], null)
     } else if (heading === null) addLineAbove(editor, id, words)
     else {
       const rest = words.slice(heading.length)

@@ -6,14 +6,14 @@ import { isLocalEdit } from '../yjs/binding.ts'
 import { newBlockId } from '../schema/ids.ts'
 
 /** The plan's title is a heading of level 0; a plan has at most one. */
-export const isTitle = (node: Node | null): boolean =>
+export const isTitleNode = (node: Node | null): boolean =>
   node?.type.name === NODES.heading && Number(node.attrs['level']) === 0
 
 /** The title's position, or null. */
 function titlePosition(doc: Node): number | null {
   let found: number | null = null
   doc.forEach((node, position) => {
-    if (found === null && isTitle(node)) found = position
+    if (found === null && isTitleNode(node)) found = position
   })
   return found
 }
@@ -27,7 +27,7 @@ function makeTitleAt({ state, schema }: Editor, at: number): Transaction {
     const { id, lead, tail, page } = node.attrs
     const type = schema.nodes[position === at ? NODES.heading : NODES.paragraph]
     if (position === at) tr.setNodeMarkup(position, type, { ...TITLE, id, lead, tail, page })
-    else if (isTitle(node)) tr.setNodeMarkup(position, type, { id, lead, tail, page })
+    else if (isTitleNode(node)) tr.setNodeMarkup(position, type, { id, lead, tail, page })
   })
   return tr
 }
@@ -76,7 +76,7 @@ export function setPlanTitle(editor: Editor, name: string): void {
 function extraTitles(doc: Node): number[] {
   const positions: number[] = []
   doc.forEach((node, position) => {
-    if (isTitle(node)) positions.push(position)
+    if (isTitleNode(node)) positions.push(position)
   })
   return positions.slice(1)
 }
@@ -89,7 +89,7 @@ const normaliseTitle = new Plugin({
   appendTransaction: (transactions, before, { doc, tr, schema }) => {
     if (!transactions.some(isLocalEdit)) return null
     const only = doc.childCount === 1 ? doc.firstChild : null
-    if (only?.type.name === NODES.paragraph && only.content.size === 0 && isTitle(before.doc.firstChild))
+    if (only?.type.name === NODES.paragraph && only.content.size === 0 && isTitleNode(before.doc.firstChild))
       return tr.setNodeMarkup(0, schema.nodes[NODES.heading], {
         ...TITLE,
         id: only.attrs['id'] as string | null,
@@ -113,7 +113,7 @@ export const PlanTitle = Extension.create({
       Backspace: () => {
         const { $from, empty } = editor.state.selection
         const isFirst = $from.depth === 1 && $from.index(0) === 0
-        return empty && isFirst && isTitle($from.parent) && $from.parent.content.size === 0
+        return empty && isFirst && isTitleNode($from.parent) && $from.parent.content.size === 0
       },
     }
   },

@@ -5,8 +5,8 @@ import type { EditorState } from '@tiptap/pm/state'
 import { printNumber, typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { nextMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { isListEntry, isListLine, markerOf, SUPPLIES_NUMBERS, textMarker } from './listLines.ts'
-import { labelOf, shownPlanOf } from '../readings/typedPlan.ts'
+import { isListEntry, isListNode, markerOf, SUPPLIES_NUMBERS, textMarker } from './listLines.ts'
+import { shownLabelOf, shownPlanOf } from '../readings/typedPlan.ts'
 import { selectedBlocks } from './selectedBlocks.ts'
 
 type ListName = typeof NODES.bulletList | typeof NODES.orderedList
@@ -15,7 +15,7 @@ const listOf = (marker: string): ListName | null =>
   marker === '' ? null : typedNumber(marker) ? NODES.orderedList : NODES.bulletList
 
 const markerIn = (state: EditorState, node: Node | null): string =>
-  node && isListLine(node) ? (markerOf(node) ?? labelOf(state, node).marker) : ''
+  node && isListNode(node) ? (markerOf(node) ?? shownLabelOf(state, node).marker) : ''
 
 /** The kind of list that the cursor's line is in, at the top level. */
 export const listAt = (state: EditorState): ListName | null =>
@@ -26,7 +26,7 @@ function firstMarker(state: EditorState, name: ListName): string {
   const { doc, selection } = state
   const [first, last] = [selection.$from.index(0), selection.$to.index(0)]
   const above = markerIn(state, doc.maybeChild(first - 1))
-  if (listOf(above) === name && !labelOf(state, doc.child(first)).monthHeading) return nextMarker(above)
+  if (listOf(above) === name && !shownLabelOf(state, doc.child(first)).monthHeading) return nextMarker(above)
   const model = [doc.maybeChild(last + 1), ...doc.children.slice(0, first).reverse()].find(
     (node) => listOf(markerIn(state, node)) === name,
   )

@@ -3,7 +3,7 @@ import type { Editor } from '@tiptap/core'
 import { FRONT } from '#shared/text/schema.ts'
 import type { Change, Step } from '#shared/writing/change/change.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
-import type { Operation, Refusal } from '#shared/writing/operations.ts'
+import type { Operation, OperationRefusal } from '#shared/writing/operations.ts'
 import { write } from '#shared/writing/write.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
@@ -37,7 +37,10 @@ export function applyToEditor(editor: Editor, change: Change): void {
 }
 
 /** Does the operations as one undo step. Returns those that were refused, by their index. */
-export function runOperations(editor: Editor, operations: readonly Operation[]): Map<number, Refusal> {
+export function runOperations(
+  editor: Editor,
+  operations: readonly Operation[],
+): Map<number, OperationRefusal> {
   const typed = typedPlanOf(editor.state)
   if (typed === undefined) throw new Error('The reader has not loaded')
   const { change, refused } = write(typed, operations, newBlockId)

@@ -1,6 +1,6 @@
 import type { EventId } from '#shared/plan/ids.ts'
 import { findThread } from '#shared/record/threads.ts'
-import type { Obstacle } from '#shared/writing/merge/accept.ts'
+import type { SuggestionObstacle } from '#shared/writing/merge/accept.ts'
 import type { WritableObservable } from '../../lib/observable.ts'
 import { loadEngine } from '../../sync/merge/loadEngine.ts'
 import { asChoice } from '../../sync/merge/origins.ts'
@@ -8,7 +8,7 @@ import type { PlanSession } from '../../sync/planSession.ts'
 
 /** `obstacles` has what was in the way of each suggestion when it was last tried, for its card to show. */
 export type AcceptTarget = Pick<PlanSession, 'doc' | 'journal'> & {
-  obstacles?: WritableObservable<ReadonlyMap<EventId, Obstacle | null>>
+  obstacles?: WritableObservable<ReadonlyMap<EventId, SuggestionObstacle | null>>
 }
 
 /**
@@ -18,7 +18,7 @@ export type AcceptTarget = Pick<PlanSession, 'doc' | 'journal'> & {
 export async function acceptSuggestion(
   { doc, journal, obstacles }: AcceptTarget,
   id: EventId,
-  confirmed?: Obstacle,
+  confirmed?: SuggestionObstacle,
 ): Promise<boolean> {
   const { applySuggestion } = await loadEngine()
   const { threads, consultation } = journal.state.get()

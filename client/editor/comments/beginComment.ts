@@ -5,7 +5,7 @@ import { anchorOnMonth, monthWith } from '#shared/text/monthSections.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { withDigest } from '#shared/text/sectionText.ts'
 import type { Commenting } from './commenting.ts'
-import { isBlank, newDrafts } from './newComments.ts'
+import { isEmptyComment, newDrafts } from './newComments.ts'
 
 /** An anchor on the section under this heading, or without one on the whole text. Null if the block is gone. */
 function anchorOnBlock(doc: Y.Doc, block?: string): Anchor | null {
@@ -30,7 +30,7 @@ export function beginOnSection(commenting: Commenting, part: Part): void {
 /** 提意见: opens the form on the selected words, or where unsent words are, or else on the month or section with the cursor. */
 export function beginComment(commenting: Commenting): void {
   const selection = commenting.selection.get()
-  const unsent = newDrafts(commenting.journal).filter((draft) => !isBlank(draft))
+  const unsent = newDrafts(commenting.journal).filter((draft) => !isEmptyComment(draft))
   const anchor =
     selection?.words() ??
     (unsent.find(({ key }) => key === commenting.chosen.get()) ?? unsent.at(-1))?.anchor ??

@@ -9,7 +9,7 @@ import { readingWords } from '../../i18n/readings.ts'
 import { keysLabel } from '../../lib/shortcuts.ts'
 import { cardId } from './cardId.ts'
 import { keyedInline } from './keyedDecorations.ts'
-import { isNew } from './newComments.ts'
+import { isNewCommentKey } from './newComments.ts'
 import { type EditorPassages, positionOfSpot, spanOfPlace } from './passages.ts'
 
 /** What a screen reader says of commented words. */
@@ -114,7 +114,7 @@ export function commentDecorations(
   for (const [name, id] of Object.entries(singled))
     for (const { from, to } of id === null ? [] : highlightsOf(text, id, places.get(id)))
       decorations.push(keyedInline(from, to, { class: name }))
-  for (const id of [...places.keys()].filter(isNew))
+  for (const id of [...places.keys()].filter(isNewCommentKey))
     for (const { from, to } of highlightsOf(text, id, places.get(id)))
       decorations.push(keyedInline(from, to, { class: 'comment-new' }))
   const highlights = threads

@@ -13,7 +13,7 @@ import { movedBy } from '#shared/text/merge/applying/patchText.ts'
 import { type DocPassages, passagesOfDoc } from '#shared/text/passages.ts'
 import { FRONT } from '#shared/text/roots.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { isTitle } from '../commands/title.ts'
+import { isTitleNode } from '../commands/title.ts'
 import { linkedCards } from './cardId.ts'
 import { commentDecorations } from './commentDecorations.ts'
 import type { Commenting, TextSelection } from './commenting.ts'
@@ -72,7 +72,7 @@ function blockAtCursor({ doc, selection }: EditorState): string | undefined {
 function headingAtCursor({ doc, selection }: EditorState): string | undefined {
   const id: unknown = doc.children
     .slice(0, selection.$from.index(0) + 1)
-    .findLast((node) => node.type.name === NODES.heading && !isTitle(node))?.attrs['id']
+    .findLast((node) => node.type.name === NODES.heading && !isTitleNode(node))?.attrs['id']
   return typeof id === 'string' ? id : undefined
 }
 

@@ -8,14 +8,14 @@ import { lastActivity } from '#shared/record/attention.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
-import type { Obstacle } from '#shared/writing/merge/accept.ts'
+import type { SuggestionObstacle } from '#shared/writing/merge/accept.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { isUnread, loadReadMarks, type ReadMarks, saveReadMarks } from '../../sync/record/readMarks.ts'
 import { createObservable, type WritableObservable, type Observable } from '../../lib/observable.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { newId } from '../../lib/newId.ts'
 import type { AcceptTarget } from './acceptSuggestion.ts'
-import { isBlank, isNew, isSamePassage, newDrafts, type NewKey } from './newComments.ts'
+import { isEmptyComment, isNewCommentKey, isSamePassage, newDrafts, type NewKey } from './newComments.ts'
 
 /** Where the user is in the text. */
 export type TextSelection = {
@@ -80,12 +80,12 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
   const lastAsked = createObservable<NewKey | null>(null)
   const closeBlank = (kept?: string | null): void => {
     for (const draft of newDrafts(journal))
-      if (draft.key !== kept && isBlank(draft)) journal.drafts.discard(draft.key)
+      if (draft.key !== kept && isEmptyComment(draft)) journal.drafts.discard(draft.key)
   }
   const ask = (id: EventId | NewKey | null, how: Reveal): void => {
     closeBlank(id)
-    if (isNew(id)) lastAsked.set(id)
-    active.set(isNew(id) ? null : id)
+    if (isNewCommentKey(id)) lastAsked.set(id)
+    active.set(isNewCommentKey(id) ? null : id)
     reveal.set(how)
     isSheetOpen.set(true)
     asked.set(asked.get() + 1)
@@ -113,7 +113,7 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
     reveal,
     isSheetOpen,
     asked,
-    obstacles: createObservable<ReadonlyMap<EventId, Obstacle | null>>(new Map()),
+    obstacles: createObservable<ReadonlyMap<EventId, SuggestionObstacle | null>>(new Map()),
     readMarks,
     isUnread: (thread, marks = readMarks.get()) => isUnread(marks, thread.id, activityOf(thread)),
     markRead: (threads) => {

@@ -5,29 +5,29 @@ import type { Transaction } from '@tiptap/pm/state'
 import { ReplaceStep } from '@tiptap/pm/transform'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import type * as Y from 'yjs'
-import { changeBetween, type Kept, type Range, type TextChange } from '#shared/text/followWords.ts'
+import { changeBetween, type Kept, type TextRange, type TextChange } from '#shared/text/followWords.ts'
 import { isLocalEdit, undoManagerOf } from '../yjs/binding.ts'
 import { changeMapping } from '../yjs/changeMapping.ts'
 import { passagesOfEditor } from './passages.ts'
 
 /** The clipboard's words at one cut, without white space, since Windows changes the line breaks. */
-export type Cut = { words: string }
+export type ClipboardCut = { words: string }
 
-export type Edit = {
+export type LoggedEdit = {
   transaction: Transaction
   /** `direct` is a command that writes to Yjs, as a table edit or an accepted suggestion does. */
   kind: 'typed' | 'direct' | 'undo' | 'colleague'
   /** For `undo`, whether it is a redo. */
   isRedo: boolean
-  cut?: Cut | undefined
+  cut?: ClipboardCut | undefined
   /** A paste has the cut that it ends, or null if its words come from elsewhere. */
-  pasted?: Cut | null | undefined
+  pasted?: ClipboardCut | null | undefined
 }
 
 const wordsOf = ({ clipboardData }: ClipboardEvent): string =>
   clipboardData?.getData('text/plain').replace(/\s/gu, '') ?? ''
 
-function isInLine(text: Node, { from, to }: Range): boolean {
+function isInLine(text: Node, { from, to }: TextRange): boolean {
   const $from = text.resolve(from)
   return $from.parent.isTextblock && to <= $from.end()
 }
@@ -56,7 +56,7 @@ function keptBy(transaction: Transaction): Kept[] {
 }
 
 /** The texts are read only if commented words were touched, so that other typing costs next to nothing. */
-export function changeOf({ transaction, kind }: Edit): TextChange {
+export function changeOf({ transaction, kind }: LoggedEdit): TextChange {
   const { before, doc } = transaction
   if (kind === 'direct' || kind === 'undo')
     return changeBetween(passagesOfEditor(before), passagesOfEditor(doc))
@@ -80,7 +80,7 @@ export function changeOf({ transaction, kind }: Edit): TextChange {
   }
 }
 
-export function isKeystroke({ transaction: { steps, before }, kind, cut, pasted }: Edit): boolean {
+export function isKeystroke({ transaction: { steps, before }, kind, cut, pasted }: LoggedEdit): boolean {
   const [step, second] = steps
   if (kind !== 'typed' || !(step instanceof ReplaceStep) || second || cut || pasted !== undefined)
     return false
@@ -91,16 +91,16 @@ export function isKeystroke({ transaction: { steps, before }, kind, cut, pasted 
 export class EditLog {
   /** Off while the text has no comments: nothing would empty the log. */
   isOn = false
-  private edits: Edit[] = []
-  private clipboard: Pick<Edit, 'cut' | 'pasted'> = {}
-  private lastCut: Cut = { words: '' }
+  private edits: LoggedEdit[] = []
+  private clipboard: Pick<LoggedEdit, 'cut' | 'pasted'> = {}
+  private lastCut: ClipboardCut = { words: '' }
   private readonly listening = new AbortController()
 
   /** `onReshaped` hears of her edits that are more than a keystroke, whose positions colleagues should get at once. */
   constructor(editor: Editor, doc: Y.Doc, onReshaped?: () => void) {
     let isHers = false
     const noteAuthor = ({ local }: Y.Transaction): void => void (isHers = local)
-    const kindOf = (transaction: Transaction): Edit['kind'] => {
+    const kindOf = (transaction: Transaction): LoggedEdit['kind'] => {
       if (isLocalEdit(transaction)) return 'typed'
       const meta = transaction.getMeta(ySyncPluginKey) as { isUndoRedoOperation?: boolean } | undefined
       return meta?.isUndoRedoOperation ? 'undo' : isHers ? 'direct' : 'colleague'
@@ -140,7 +140,7 @@ export class EditLog {
   }
 
   /** Empties the log. */
-  take(): Edit[] {
+  take(): LoggedEdit[] {
     if (this.hasHerEdits) this.clipboard = {}
     return this.edits.splice(0)
   }

@@ -2,16 +2,18 @@
 import { useSyncExternalStore } from 'react'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import type { Journal } from '../../sync/record/journal.ts'
-import type { Draft } from '../../sync/record/recordStore.ts'
+import type { RecordDraft } from '../../sync/record/recordStore.ts'
 
 /** A draft's key, which also stands beside the ids of threads. */
 export type NewKey = 'new' | `new ${string}`
-export type NewDraft = Draft & { key: NewKey; anchor: Anchor }
+export type NewDraft = RecordDraft & { key: NewKey; anchor: Anchor }
 
-export const isNew = (id: string | null | undefined): id is NewKey => /^new( |$)/u.test(id ?? '')
+export const isNewCommentKey = (id: string | null | undefined): id is NewKey => /^new( |$)/u.test(id ?? '')
 
 export const newDrafts = ({ drafts }: Pick<Journal, 'drafts'>): NewDraft[] =>
-  [...drafts.get().values()].filter((draft): draft is NewDraft => isNew(draft.key) && draft.anchor !== null)
+  [...drafts.get().values()].filter(
+    (draft): draft is NewDraft => isNewCommentKey(draft.key) && draft.anchor !== null,
+  )
 
 /** The keys of the new comments, joined by commas, so that typing in one renders nothing else. */
 export const useNewKeys = (journal: Journal): string =>
@@ -22,11 +24,12 @@ export const useNewKeys = (journal: Journal): string =>
   )
 
 /** The wording that a draft suggests, if it differs from the quote. */
-export const changedWording = ({ suggestion, anchor }: Draft): string | undefined =>
+export const changedWording = ({ suggestion, anchor }: RecordDraft): string | undefined =>
   suggestion === anchor?.quote ? undefined : suggestion
 
 /** Whether nothing was written in a draft. */
-export const isBlank = (draft: Draft): boolean => draft.text === '' && changedWording(draft) === undefined
+export const isEmptyComment = (draft: RecordDraft): boolean =>
+  draft.text === '' && changedWording(draft) === undefined
 
 /** Whether two anchors are on the same words, section or month. */
 export const isSamePassage = (a: Anchor, b: Anchor): boolean =>

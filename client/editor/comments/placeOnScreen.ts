@@ -9,7 +9,7 @@ const COVERED = 56
 const TWO_LINES = 64
 
 /** Where a place starts in the editor, or null if its words are gone. */
-export function startOf({ state }: EditorView, place: ResolvedAnchor | undefined): number | null {
+export function anchorPosition({ state }: EditorView, place: ResolvedAnchor | undefined): number | null {
   if (place === undefined || place.kind === 'orphan') return null
   const text = passagesOfEditor(state.doc)
   const spot = place.kind === 'range' ? place.from : { passage: place.passage, offset: 0 }
@@ -25,17 +25,17 @@ export function startOf({ state }: EditorView, place: ResolvedAnchor | undefined
 }
 
 /** The paragraph or heading in which a place starts. */
-export function blockOf(view: EditorView, place: ResolvedAnchor | undefined): Element | null {
-  const start = startOf(view, place)
+export function blockElementAt(view: EditorView, place: ResolvedAnchor | undefined): Element | null {
+  const start = anchorPosition(view, place)
   const block = start === null ? null : view.nodeDOM(view.state.doc.resolve(start).before())
   return block instanceof Element ? block : null
 }
 
 /** The top of a place's first line in the viewport. A month starts at its heading. */
 export function topOf(view: EditorView, place: ResolvedAnchor | undefined): number | null {
-  const above = place?.kind === 'month' ? blockOf(view, place)?.previousElementSibling : null
+  const above = place?.kind === 'month' ? blockElementAt(view, place)?.previousElementSibling : null
   if (above?.matches('.month-heading')) return above.getBoundingClientRect().top
-  const start = startOf(view, place)
+  const start = anchorPosition(view, place)
   return start === null ? null : view.coordsAtPos(start).top
 }
 

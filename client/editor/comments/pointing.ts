@@ -4,7 +4,7 @@ import type { EventId } from '#shared/plan/ids.ts'
 import { hasScreenKeyboard } from '../../lib/screenKeyboard.ts'
 import { threadAt } from './commentDecorations.ts'
 import type { Commenting } from './commenting.ts'
-import { isNew, newDrafts, type NewKey } from './newComments.ts'
+import { isNewCommentKey, newDrafts, type NewKey } from './newComments.ts'
 import { passagesOfEditor, positionOfSpot, spanOfPlace } from './passages.ts'
 
 /** Overlapping comments share a highlight; the pointer means the shortest one under it, sent or not. */
@@ -40,13 +40,13 @@ export function openOnClick(commenting: Commenting): NonNullable<EditorProps['ha
   let shownDraft: NewKey | null = null
   const isEditing = (view: EditorView, thread: EventId | NewKey): boolean =>
     view.editable &&
-    (hasScreenKeyboard() && isNew(thread)
+    (hasScreenKeyboard() && isNewCommentKey(thread)
       ? thread === shownDraft
       : view.hasFocus() && (!hasScreenKeyboard() || thread === commenting.active.get()))
   return {
     mousedown: (view, event) => {
       const chosen = commenting.chosen.get()
-      shownDraft = commenting.isSheetOpen.get() && isNew(chosen) ? chosen : null
+      shownDraft = commenting.isSheetOpen.get() && isNewCommentKey(chosen) ? chosen : null
       const thread = view.editable && hasScreenKeyboard() ? pointedThread(view, commenting, event) : null
       if (thread === null || isEditing(view, thread)) return false
       event.preventDefault()

@@ -20,8 +20,8 @@ import {
   addedBy,
   findRemoved,
   followWords,
-  type Range,
-  rangeOf,
+  type TextRange,
+  rangeOfSpan,
   type Removed,
   sizeOf,
   spanOf,
@@ -32,7 +32,7 @@ import { bareQuote } from '#shared/text/occurrences.ts'
 import type { SpotSpan } from '#shared/text/passages.ts'
 import { pastedQuote } from '#shared/text/rewordedWords.ts'
 import { FRONT } from '#shared/text/roots.ts'
-import { changeOf, type Cut, type Edit, EditLog, isKeystroke } from './editLog.ts'
+import { changeOf, type ClipboardCut, type LoggedEdit, EditLog, isKeystroke } from './editLog.ts'
 import { type EditorPassages, passagesOfEditor, samePassages } from './passages.ts'
 import type { Anchored } from './placeCache.ts'
 
@@ -41,16 +41,16 @@ type Places = Map<string, ResolvedAnchor>
 /** A comment's words in one state of the text. */
 type Track = {
   anchor: Anchor
-  ranges: Range[]
+  ranges: TextRange[]
   /** The block where they were last. */
   block: BlockId
   /** What a paste or an undo can bring back. */
-  lost: (Removed & { cut: Cut | undefined })[]
+  lost: (Removed & { cut: ClipboardCut | undefined })[]
   /** They were cut before this page was opened, and so may still be on the clipboard. */
   awaitsPaste: boolean
   caret?: number | undefined
   /** Who has removed or moved some of them since the last look. */
-  touchedBy: readonly Edit['kind'][]
+  touchedBy: readonly LoggedEdit['kind'][]
 }
 type Tracks = ReadonlyMap<string, Track>
 
@@ -58,13 +58,17 @@ type Tracks = ReadonlyMap<string, Track>
 const MAX_STATES = 200
 const MAX_LOST = 20
 
-const isSame = (a: readonly Range[], b: readonly Range[]): boolean =>
+const isSame = (a: readonly TextRange[], b: readonly TextRange[]): boolean =>
   a.length === b.length && a.every(({ from, to }, at) => from === b[at]?.from && to === b[at].to)
 
 /** The quote with its old sides, in words whose removal this page has not seen: they were copied, restored, or cut before a reload. */
-function findQuoted({ anchor, block, awaitsPaste }: Track, change: TextChange, isPasted: boolean): Range[] {
+function findQuoted(
+  { anchor, block, awaitsPaste }: Track,
+  change: TextChange,
+  isPasted: boolean,
+): TextRange[] {
   const added = addedBy(change)
-  const rangesAt = ({ from, to }: Range): Range[] =>
+  const rangesAt = ({ from, to }: TextRange): TextRange[] =>
     added.positions.slice(from, to).map((at) => ({ from: at, to: at + 1 }))
   const cut = isPasted && awaitsPaste && pastedQuote(added, anchor)
   if (cut) return rangesAt(cut)
@@ -87,7 +91,7 @@ function blockAfterLoss(anchor: Anchor, { source, from }: Removed, change: TextC
   return passages[starts.findIndex((start) => start >= position)]?.block
 }
 
-function advance(track: Track, { kind, cut, pasted }: Edit, change: TextChange): Track {
+function advance(track: Track, { kind, cut, pasted }: LoggedEdit, change: TextChange): Track {
   const { ranges, lost, caret, isTouched } = followWords(change, track)
   const mayReturn = ({ source, from, cut: own }: Track['lost'][number]): boolean =>
     kind === 'undo'
@@ -117,10 +121,10 @@ function advance(track: Track, { kind, cut, pasted }: Edit, change: TextChange):
   }
 }
 
-const rangesOf = (text: EditorPassages, spans: readonly SpotSpan[]): Range[] =>
-  united(spans.map((span) => rangeOf(text, span)))
+const rangesOf = (text: EditorPassages, spans: readonly SpotSpan[]): TextRange[] =>
+  united(spans.map((span) => rangeOfSpan(text, span)))
 
-const shownRanges = (text: EditorPassages, place: ResolvedAnchor | undefined): Range[] =>
+const shownRanges = (text: EditorPassages, place: ResolvedAnchor | undefined): TextRange[] =>
   place?.kind === 'range' ? rangesOf(text, place.runs ?? spansByLine(text.passages, place)) : []
 
 export class WordTracker {
@@ -191,7 +195,7 @@ export class WordTracker {
     return state.tracks
   }
 
-  private replay(edit: Edit): void {
+  private replay(edit: LoggedEdit): void {
     const { doc } = edit.transaction
     const change = changeOf(edit)
     const seen = edit.kind === 'undo' ? this.goBackTo(doc, edit.isRedo) : undefined
@@ -206,7 +210,10 @@ export class WordTracker {
   }
 
   /** Follows each comment through the edits. `found` is where it is without fresh positions. False if none were needed. */
-  private store(edits: readonly Edit[], found: ReadonlyMap<string, ResolvedAnchor | undefined>): boolean {
+  private store(
+    edits: readonly LoggedEdit[],
+    found: ReadonlyMap<string, ResolvedAnchor | undefined>,
+  ): boolean {
     const { doc, tracks: before } = this
     for (const edit of edits) this.replay(edit)
     const text = passagesOfEditor(this.editor.state.doc)

@@ -3,7 +3,7 @@ import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state'
 import { Decoration, DecorationSet } from '@tiptap/pm/view'
 import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { forEachTextBlock, inlineText } from '../commands/replaceText.ts'
-import { settle } from '../layout/chunks.ts'
+import { repeatScroll } from '../layout/chunks.ts'
 import { labelledTextOf } from '../readings/typedPlan.ts'
 
 // prosemirror-search cannot see month headings, which are decorations here, and highlights every match on each key.
@@ -64,7 +64,7 @@ export function goToMatch(editor: Editor, step: -1 | 0 | 1): void {
   if (match === undefined) return
   editor.commands.setTextSelection(match)
   const { dom } = editor.view
-  settle(() => dom.querySelector('.search-current')?.scrollIntoView({ block: 'center' }))
+  repeatScroll(() => dom.querySelector('.search-current')?.scrollIntoView({ block: 'center' }))
 }
 
 function highlights(state: EditorState): DecorationSet | null {
@@ -81,7 +81,7 @@ function highlights(state: EditorState): DecorationSet | null {
   return DecorationSet.create(state.doc, decorations)
 }
 
-export const Search = Extension.create({
+export const FindExtension = Extension.create({
   name: 'search',
   addProseMirrorPlugins: () => [
     new Plugin<Query | null>({

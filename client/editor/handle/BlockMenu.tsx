@@ -6,14 +6,14 @@ import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { keysLabel, type Shortcut } from '../../lib/shortcuts.ts'
 import { type ReadingWords, targetWords } from '../readings/targetWords.ts'
-import { refOf, shownReadings } from '../readings/entryRefs.ts'
+import { entryRefOf, shownReadings } from '../readings/entryRefs.ts'
 import { requestFix } from '../readings/fixRequest.ts'
-import { changeLevel, moveBlock, moveSection, sectionAt, startOf } from '../commands/move.ts'
+import { changeLevel, moveBlock, moveSection, sectionAt, topLevelPosition } from '../commands/move.ts'
 import { drawnMonthWith } from '../commands/retypeMonth.ts'
 import { toolbarWords } from '../messages/toolbar.ts'
 import { conversions } from '../slash/commands.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
-import { elementOf } from './blockRects.ts'
+import { blockElementOf } from './blockRects.ts'
 import { MenuGroup, MenuItem, MenuSeparator } from '../../ui/Menu.tsx'
 
 type Row = { name: string; keys?: Shortcut; run: (index: number) => unknown }
@@ -53,8 +53,8 @@ export function BlockMenu({ editor, index, currentIndex, onComment }: BlockMenuP
   const corrections = (plan ? shownReadings(plan, id) : []).map((one, _, all): Row => ({
     name: all.length === 1 ? words.correct : words.correctOf(labelOf(one, reading)),
     run: (at) => {
-      const element = elementOf(editor, at)
-      if (element !== null) requestFix(element, refOf(one, all), null)
+      const element = blockElementOf(editor, at)
+      if (element !== null) requestFix(element, entryRefOf(one, all), null)
     },
   }))
   const comment: Row[] =
@@ -72,14 +72,17 @@ export function BlockMenu({ editor, index, currentIndex, onComment }: BlockMenuP
     ? conversions().map(({ label, run }) => ({
         name: label,
         run: (at: number) => {
-          editor.commands.setTextSelection(startOf(editor.state.doc, at) + 1)
+          editor.commands.setTextSelection(topLevelPosition(editor.state.doc, at) + 1)
           run(editor)
         },
       }))
     : []
   const remove = (from: number, count: number): void => {
     const currentDoc = editor.state.doc
-    editor.commands.deleteRange({ from: startOf(currentDoc, from), to: startOf(currentDoc, from + count) })
+    editor.commands.deleteRange({
+      from: topLevelPosition(currentDoc, from),
+      to: topLevelPosition(currentDoc, from + count),
+    })
   }
   const removals: Row[] = [
     { name: words.remove, run: (at) => remove(at, 1) },

@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import { indexOfCursor, startOf } from '../commands/move.ts'
+import { indexOfCursor, topLevelPosition } from '../commands/move.ts'
 
 /** A top-level block's index and bounds in pixels. */
 export type BlockRect = { index: number; top: number; bottom: number }
@@ -20,15 +20,15 @@ export function indexById(editor: Editor, id: string): number | null {
 }
 
 /** The block's element, excluding its month heading. */
-export function elementOf(editor: Editor, index: number): HTMLElement | null {
+export function blockElementOf(editor: Editor, index: number): HTMLElement | null {
   const { doc } = editor.state
   if (index < 0 || index >= doc.childCount) return null
-  const element = editor.view.nodeDOM(startOf(doc, index))
+  const element = editor.view.nodeDOM(topLevelPosition(doc, index))
   return element instanceof HTMLElement ? element : null
 }
 
 export function rectOf(editor: Editor, index: number): BlockRect | null {
-  const element = elementOf(editor, index)
+  const element = blockElementOf(editor, index)
   if (element === null) return null
   const { top, bottom } = element.getBoundingClientRect()
   return { index, top, bottom }

@@ -1,7 +1,7 @@
 import { type Editor, Node, type NodeViewRenderer } from '@tiptap/core'
 import { Plugin, Selection } from '@tiptap/pm/state'
 import { ImageAttrs } from '#shared/plan/blocks/image.ts'
-import { parseJson } from '#shared/text/merge/node.ts'
+import { parseUntrustedJson } from '#shared/text/merge/node.ts'
 import { ATTRIBUTES, NODES } from '#shared/text/schema.ts'
 import { fileWords } from '../../ui/files/messages.ts'
 import { messagesNow } from '../../i18n/messages.ts'
@@ -46,7 +46,7 @@ export const imageNode = (files: PlanFiles, view: NodeViewRenderer | null) =>
     parseHTML: () => [
       {
         tag: 'figure[data-image]',
-        getAttrs: ({ dataset }) => parseJson(ImageAttrs, dataset['image']) ?? false,
+        getAttrs: ({ dataset }) => parseUntrustedJson(ImageAttrs, dataset['image']) ?? false,
       },
     ],
     renderHTML: ({ node, HTMLAttributes }) => [

@@ -86,7 +86,11 @@ function withEdit(edits: Edits, tr: Transaction): Edits {
 }
 
 /** Gives a link the address that its words now are, or removes it if they are none. */
-function follow(tr: Transaction, { from, to, mark, scheme }: OwnLink, typed: readonly Range[]): void {
+function updateLinkAddress(
+  tr: Transaction,
+  { from, to, mark, scheme }: OwnLink,
+  typed: readonly Range[],
+): void {
   const $from = tr.doc.resolve(from)
   if (from >= to || !$from.parent.isTextblock) return
   const rest = textOf(tr.doc, from, $from.end())
@@ -127,7 +131,7 @@ function linkEnded(tr: Transaction, { from, to, isPasted }: Edits['typed'][numbe
 function relink(state: EditorState): Transaction {
   const { tr } = state
   const { links, typed } = key.getState(state) ?? NO_EDITS
-  for (const link of links) follow(tr, link, typed)
+  for (const link of links) updateLinkAddress(tr, link, typed)
   for (const edit of typed) linkEnded(tr, edit)
   return tr.setMeta(key, true)
 }
@@ -150,7 +154,7 @@ function linkSelection(view: EditorView, href: string): boolean {
   return true
 }
 
-export const Addresses = Extension.create({
+export const AutoLinks = Extension.create({
   name: 'addresses',
   // Before the plugins that read a pasted line.
   priority: 1000,

@@ -8,10 +8,10 @@ import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { undoManagerOf } from '../yjs/binding.ts'
 import { asOneUndo } from '../yjs/undo.ts'
-import { endLine } from './listKeys.ts'
+import { endLineOnEnter } from './listKeys.ts'
 import { newLinesOf } from './newLines.ts'
 import { refuseOpening } from './openers.ts'
-import { type Conversion, readLines } from './readLines.ts'
+import { type Conversion, readNewLines } from './readNewLines.ts'
 
 const cursorLine = ({ state }: Editor): unknown => state.selection.$head.parent.attrs['id']
 
@@ -36,7 +36,7 @@ function remember(editor: Editor, lines: Conversion[], next?: unknown): void {
 
 /** Reads the lines that she has left. With the focus elsewhere, that includes the cursor's. */
 export const readLeftLines = (editor: Editor, hasFocus = true): void =>
-  remember(editor, readLines(editor, hasFocus ? cursorLine(editor) : null))
+  remember(editor, readNewLines(editor, hasFocus ? cursorLine(editor) : null))
 
 function hasColleagueIn({ view, state }: Editor): boolean {
   const element = view.nodeDOM(state.selection.$from.before(1)) as Element | null
@@ -57,8 +57,8 @@ function enter(editor: Editor): boolean {
     lines.set(id, { node: parent, state: 'edited', supplied: '' })
   let [isEnded, converted] = [false, [] as Conversion[]]
   const end = (): void => {
-    isEnded = endLine(editor)
-    if (isEnded) converted = readLines(editor, cursorLine(editor))
+    isEnded = endLineOnEnter(editor)
+    if (isEnded) converted = readNewLines(editor, cursorLine(editor))
   }
   asOneUndo(editor, end)
   if (!isEnded) return false

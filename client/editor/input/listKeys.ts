@@ -5,12 +5,12 @@ import { TextSelection, type Transaction } from '@tiptap/pm/state'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { listMarker, nextMarker, paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { labelOf } from '../readings/typedPlan.ts'
+import { shownLabelOf } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { markdownHeading, NUMBER_SIGNS } from '../schema/nodes.ts'
 import {
   isListEntry,
-  isListLine,
+  isListNode,
   isParagraph,
   insertAbove,
   lineLike,
@@ -23,7 +23,7 @@ import { singlesOf } from './tidyLists.ts'
 
 /** Whether the next block is another line of the same list, under the same month heading. */
 const continuesList = (node: Node, next: Node | null): boolean =>
-  isListLine(next) && next?.attrs['months'] === node.attrs['months'] && !next?.attrs['monthHeading']
+  isListNode(next) && next?.attrs['months'] === node.attrs['months'] && !next?.attrs['monthHeading']
 
 /** Replaces the goal or item at the cursor with other text. The heading of a month that is left empty stays as a line. */
 function leaveList(tr: Transaction, nodes: readonly Node[]): void {
@@ -71,7 +71,7 @@ function splitListLine(tr: Transaction): Node | null {
 }
 
 /** Enter at the top level. A list goes on, and the words behind the cursor in a heading become a paragraph. */
-export function endLine(editor: Editor): boolean {
+export function endLineOnEnter(editor: Editor): boolean {
   const { empty, $head } = editor.state.selection
   const end = empty && $head.parent.isTextblock ? afterBrackets($head) : $head.pos
   if (end !== $head.pos) editor.commands.setTextSelection(end)
@@ -81,10 +81,10 @@ export function endLine(editor: Editor): boolean {
   const { $from } = tr.deleteSelection().selection
   const { parent, parentOffset, pos } = $from
   const isLast = !continuesList(parent, tr.doc.maybeChild($from.index(0) + 1))
-  if (markerOf(parent) === null && !labelOf(editor.state, parent).marker)
+  if (markerOf(parent) === null && !shownLabelOf(editor.state, parent).marker)
     singlesOf(schema).add(parent.attrs['id'])
   let line: Node | null = null
-  if (isListLine(parent)) line = splitListLine(tr)
+  if (isListNode(parent)) line = splitListLine(tr)
   else if (parentOffset > 0 && !isParagraph(parent) && parentOffset < $from.parent.content.size)
     tr.split(pos, 1, [{ type: schema.node(NODES.paragraph).type, attrs: { id: newBlockId() } }])
   else return isParagraph(parent) && pos === $from.end() && endParagraph(editor)
@@ -94,7 +94,7 @@ export function endLine(editor: Editor): boolean {
   const isEmpty = node.content.size === textMarker(node).length
   const keepsKind = line !== null && !(isLast && isEmpty && node === editor.state.selection.$from.parent)
   if (keepsKind) forgetReadLines(editor)
-  const supplied = labelOf(editor.state, node).marker
+  const supplied = shownLabelOf(editor.state, node).marker
   newLinesOf(editor).set(id, {
     node,
     state: isEmpty ? 'empty' : 'typed',
@@ -121,15 +121,15 @@ function joinLines(editor: Editor, isBackspace: boolean): boolean {
   if (!empty || $from.depth !== 1) return false
   const start = isBackspace ? $from.before() : $from.after()
   const { nodeBefore: above, nodeAfter: node } = doc.resolve(start)
-  if (!node || !isListLine(node)) return false
+  if (!node || !isListNode(node)) return false
   const skip = textMarker(node).length
   if (isBackspace ? $from.parentOffset > 0 && $from.parentOffset !== skip : $from.pos < $from.end())
     return false
   // An empty line above goes, as anywhere.
   if (above?.isTextblock && above.content.size === 0 && !isListEntry(above) && $from.parentOffset === 0)
     return false
-  const { marker, monthHeading } = labelOf(state, node)
-  const isAboveEmpty = above !== null && isListLine(above) && above.content.size === textMarker(above).length
+  const { marker, monthHeading } = shownLabelOf(state, node)
+  const isAboveEmpty = above !== null && isListNode(above) && above.content.size === textMarker(above).length
   if (monthHeading && isBackspace && node.content.size === 0) {
     if (continuesList(node, doc.maybeChild($from.index(0) + 1))) tr.delete(start, $from.after())
     else if (node.attrs['monthHeading']) leaveList(tr, [])
@@ -137,7 +137,7 @@ function joinLines(editor: Editor, isBackspace: boolean): boolean {
   } else if (isAboveEmpty && !(monthHeading && isBackspace)) tr.delete(start - above.nodeSize, start)
   // Words never pass a month's heading.
   else if (monthHeading) return true
-  else if (isListLine(above) || (!isBackspace && above?.isTextblock)) tr.delete(start - 1, start + 1 + skip)
+  else if (isListNode(above) || (!isBackspace && above?.isTextblock)) tr.delete(start - 1, start + 1 + skip)
   else if (skip > 0) tr.delete(start + 1, start + 1 + skip)
   else if (marker && node.content.size > 0) tr.setNodeAttribute(start, 'number', '')
   else return false
@@ -200,7 +200,7 @@ export const ListKeys = Extension.create({
   addKeyboardShortcuts() {
     const { editor } = this
     return {
-      Enter: () => endLine(editor),
+      Enter: () => endLineOnEnter(editor),
       Backspace: () => joinLines(editor, true),
       Delete: () => joinLines(editor, false),
     }

@@ -4,7 +4,7 @@ import type { Node } from '@tiptap/pm/model'
 import type { Transaction } from '@tiptap/pm/state'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
-import { areWordsRight, type Quoted, wordsDecision } from '#shared/plan/decisions/parts.ts'
+import { areWordsRight, type QuotedPart, wordsDecision } from '#shared/plan/decisions/parts.ts'
 import { writeDecisions } from '#shared/text/decisions.ts'
 import { monthsAlone, openingOf } from '#shared/reading/typing/opening.ts'
 import { NODES } from '#shared/text/schema.ts'
@@ -16,7 +16,7 @@ import { newLinesOf } from './newLines.ts'
 const idOf = (node: Node): BlockId => node.attrs['id'] as BlockId
 
 /** The marker is left out, because renumbering changes it. */
-const openingWords = (node: Node): Quoted => ({
+const openingWords = (node: Node): QuotedPart => ({
   block: idOf(node),
   quote: node.textContent.slice(textMarker(node).length),
   metric: 'opensNothing',

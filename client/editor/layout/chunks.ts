@@ -15,9 +15,9 @@ const LOOSE = 4
 const FRAMES = 3
 
 /** Repeats a scroll for a few frames, while estimated heights are replaced by real ones. */
-export function settle(scroll: () => void, frames = FRAMES): void {
+export function repeatScroll(scroll: () => void, frames = FRAMES): void {
   scroll()
-  if (frames > 0) requestAnimationFrame(() => settle(scroll, frames - 1))
+  if (frames > 0) requestAnimationFrame(() => repeatScroll(scroll, frames - 1))
 }
 
 const pieces = <T>(children: readonly T[]): T[][] =>
@@ -100,7 +100,7 @@ function goToEnd({ state, dispatch, dom }: EditorView, end: 'start' | 'end', ext
   // The current selection may be a cell or node selection.
   dispatch(tr.setSelection(TextSelection.between(extend ? selection.$anchor : $head, $head)))
   const last = end === 'start' ? dom.firstElementChild : dom.lastElementChild
-  settle(() => last?.scrollIntoView({ block: end }))
+  repeatScroll(() => last?.scrollIntoView({ block: end }))
   return true
 }
 

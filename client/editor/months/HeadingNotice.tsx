@@ -2,11 +2,11 @@ import type { Editor, EditorEvents } from '@tiptap/core'
 import { useEffect } from 'react'
 import { useMessages } from '../../i18n/messages.ts'
 import { Toast, useToast } from '../../ui/Toast.tsx'
-import { headingWords } from './messages.ts'
+import { monthHeadingWords } from './messages.ts'
 
 /** Says why the words that she typed in a month's heading have become a line of the text. */
 export function HeadingNotice({ editor }: { editor: Editor }) {
-  const { kept } = useMessages(headingWords)
+  const { kept } = useMessages(monthHeadingWords)
   const [text, setText] = useToast()
   useEffect(() => {
     const show = ({ words, reason }: EditorEvents['headingKept']): void => setText(kept[reason](words))

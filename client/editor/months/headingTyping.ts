@@ -11,13 +11,13 @@ import { newId } from '../../lib/newId.ts'
 import type { FormDrafts } from '../../sync/record/drafts.ts'
 import { offsetNear, placeCaret } from './caret.ts'
 import { headingSelection, selectHeading } from './headingSelection.ts'
-import { headingWords } from './messages.ts'
+import { monthHeadingWords } from './messages.ts'
 import { OpenHeading } from './openHeading.ts'
 
 const FIELD = '.month-heading > div'
 
 const ARROWS = { ArrowUp: 'up', ArrowDown: 'down', ArrowLeft: 'left', ArrowRight: 'right' } as const
-const DELETING: Record<string, string> = { Backspace: 'ArrowLeft', Delete: 'ArrowRight' }
+const ARROW_FOR_DELETE_KEY: Record<string, string> = { Backspace: 'ArrowLeft', Delete: 'ArrowRight' }
 const isArrow = (key: string): key is keyof typeof ARROWS => key in ARROWS
 
 /** The words of the heading above the top-level block at this position. */
@@ -33,7 +33,7 @@ function headingPlugin(editor: Editor, drafts: FormDrafts): Plugin {
       key: `form ${newId()}`,
       text,
       anchor: null,
-      form: { label: messagesNow(headingWords).heading },
+      form: { label: messagesNow(monthHeadingWords).heading },
     })
   let current: OpenHeading | undefined
   const opened = (): OpenHeading | undefined => (current?.isOpen ? current : undefined)
@@ -88,7 +88,8 @@ function headingPlugin(editor: Editor, drafts: FormDrafts): Plugin {
   const onKey = (view: EditorView, event: KeyboardEvent): boolean => {
     const { shiftKey, ctrlKey, metaKey, altKey } = event
     // Deleting goes on in the heading, so that words never pass it.
-    const key = (view.state.selection.$head.parent.content.size > 0 && DELETING[event.key]) || event.key
+    const key =
+      (view.state.selection.$head.parent.content.size > 0 && ARROW_FOR_DELETE_KEY[event.key]) || event.key
     if (!isArrow(key) || shiftKey || ctrlKey || metaKey || altKey || isImeKey(event)) return false
     const { doc, selection } = view.state
     const { $head } = selection

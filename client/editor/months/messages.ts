@@ -1,7 +1,7 @@
 import { messages } from '../../i18n/messages.ts'
 
 /** Typing in a month's heading. */
-export const headingWords = messages({
+export const monthHeadingWords = messages({
   'zh-Hans': {
     heading: '月份标题',
     kept: {

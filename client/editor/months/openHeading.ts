@@ -16,7 +16,7 @@ import { isImeKey } from '../../lib/ime.ts'
 import { isShortcut } from '../../lib/shortcuts.ts'
 import { caretRect, isOnLine, placeCaret, selectionIn } from './caret.ts'
 import { selectHeading } from './headingSelection.ts'
-import { headingWords } from './messages.ts'
+import { monthHeadingWords } from './messages.ts'
 
 declare module '@tiptap/core' {
   interface EditorEvents {
@@ -79,7 +79,7 @@ export class OpenHeading {
     // Firefox 115 has no `plaintext-only`.
     field.contentEditable = 'true'
     field.setAttribute('role', 'textbox')
-    field.setAttribute('aria-label', messagesNow(headingWords).heading)
+    field.setAttribute('aria-label', messagesNow(monthHeadingWords).heading)
     this.listen()
   }
 

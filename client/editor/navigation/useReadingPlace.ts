@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { type EditorState, type Selection, TextSelection } from '@tiptap/pm/state'
 import { createContext, type RefObject, useContext, useEffect, useLayoutEffect } from 'react'
 import type * as Y from 'yjs'
-import { settle } from '../layout/chunks.ts'
+import { repeatScroll } from '../layout/chunks.ts'
 import { type BlockInView, blocksInView } from '../layout/scrollAnchor.ts'
 import { PositionMap } from '../yjs/positionMap.ts'
 
@@ -30,7 +30,7 @@ function scrollBack(text: Element, inView: readonly BlockInView[]): boolean {
     if (block === null) continue
     // A long text lays out only what is near the screen, and the notices above a new editor come a moment after it.
     block.scrollIntoView()
-    settle(() => scrollerOf(block).scrollBy(0, topOf(block) - top))
+    repeatScroll(() => scrollerOf(block).scrollBy(0, topOf(block) - top))
     return true
   }
   return false

@@ -8,7 +8,7 @@ import { NODES } from '#shared/text/schema.ts'
 import { inlineText } from '../commands/replaceText.ts'
 import {
   insertAbove,
-  isListLine,
+  isListNode,
   lineLike,
   markerOf,
   SUPPLIES_NUMBERS,
@@ -18,11 +18,11 @@ import {
 import { asOneUndo } from '../yjs/undo.ts'
 
 /** `marker` is the number or bullet that `content` had, if it was in a list. `entry` is a copied goal or item. */
-export type Line = { content: Fragment; marker?: string | undefined; entry?: Node | undefined }
+export type PastedLine = { content: Fragment; marker?: string | undefined; entry?: Node | undefined }
 
-export function linesOf(nodes: readonly Node[], isInList = false): Line[] {
+export function pastedLinesOf(nodes: readonly Node[], isInList = false): PastedLine[] {
   return nodes.flatMap((node) => {
-    if (!node.isTextblock) return linesOf(node.children, isInList || node.type.name === NODES.listItem)
+    if (!node.isTextblock) return pastedLinesOf(node.children, isInList || node.type.name === NODES.listItem)
     const text = inlineText(node)
     const marker = listMarker(text)
     const start = text.length - text.slice(marker.length).trimStart().length
@@ -42,10 +42,10 @@ const isStructure = ({ type, attrs }: Node): boolean =>
 
 /** Whether these nodes would continue the list at the cursor. */
 export const continuesList = ({ state: { selection } }: Editor, nodes: readonly Node[]): boolean =>
-  selection.$from.depth === 1 && isListLine(selection.$from.parent) && !nodes.some(isStructure)
+  selection.$from.depth === 1 && isListNode(selection.$from.parent) && !nodes.some(isStructure)
 
 /** The first line of a list that has no marker yet takes the pasted one, or that of the nearest list of its kind. */
-function markerFor($from: ResolvedPos, { marker }: Line): string | null {
+function markerFor($from: ResolvedPos, { marker }: PastedLine): string | null {
   const { parent, doc } = $from
   const [own, index] = [markerOf(parent), $from.index(0)]
   const isAlone = doc.maybeChild(index + 1)?.attrs['months'] !== parent.attrs['months']
@@ -58,7 +58,7 @@ function markerFor($from: ResolvedPos, { marker }: Line): string | null {
 /** Makes each line one of the list at the cursor. Whole lines never split the text there. */
 export function insertLines(
   tr: Transaction,
-  lines: readonly Line[],
+  lines: readonly PastedLine[],
   isWhole = lines[0]?.marker !== undefined,
 ): void {
   const { $from } = tr.deleteSelection().setMeta(SUPPLIES_NUMBERS, true).selection
@@ -101,6 +101,6 @@ export function dispatch(editor: Editor, change: (tr: Transaction) => void): tru
 export function pasteEntries(editor: Editor, nodes: readonly Node[]): boolean {
   const { $from, $to } = editor.state.selection
   if (!$from.sameParent($to) || !continuesList(editor, nodes)) return false
-  const lines = linesOf(nodes)
+  const lines = pastedLinesOf(nodes)
   return lines.length > 1 && dispatch(editor, (tr) => insertLines(tr, lines))
 }

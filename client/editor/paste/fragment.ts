@@ -3,11 +3,11 @@ import type { Editor } from '@tiptap/core'
 import { type Attrs, Fragment, type Node, Slice } from '@tiptap/pm/model'
 import { TextSelection } from '@tiptap/pm/state'
 import { NODES } from '#shared/text/schema.ts'
-import { monthsOf, withMonths } from '../commands/months.ts'
-import { isItem, isListEntry, isListLine, isParagraph, PLACE, textMarker } from '../commands/listLines.ts'
+import { itemMonths, withMonths } from '../commands/months.ts'
+import { isItem, isListEntry, isListNode, isParagraph, PLACE, textMarker } from '../commands/listLines.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { noteReworded } from './cutLines.ts'
-import { dispatch, insertLines, type Line, linesOf, pasteEntries } from './entries.ts'
+import { dispatch, insertLines, type PastedLine, pastedLinesOf, pasteEntries } from './entries.ts'
 import { insertNodes } from './insertBlocks.ts'
 
 type Origin = {
@@ -30,7 +30,7 @@ const NO_PLACE: Attrs = Object.fromEntries([...PLACE, 'tail'].map((name) => [nam
 function entryBeside(host: Node, node: Node): Node | undefined {
   if (!isListEntry(node) || (isListEntry(host) && node.type !== host.type)) return undefined
   const isSameMonth = node.attrs['months'] === host.attrs['months']
-  const { type, attrs, content } = isSameMonth ? node : withMonths(node, monthsOf(host))
+  const { type, attrs, content } = isSameMonth ? node : withMonths(node, itemMonths(host))
   return type.create({ ...attrs, ...NO_PLACE, id: newBlockId() }, content)
 }
 
@@ -56,7 +56,7 @@ function pasteOwnLines(editor: Editor, nodes: readonly Node[]): boolean {
     node.isTextblock && node.childCount === 0 && (index === 0 || index === nodes.length - 1)
   const copied = nodes.filter((node, index) => !isLineEnd(node, index))
   const [first] = copied
-  if (depth !== 1 || first === undefined || !isListLine(parent)) return false
+  if (depth !== 1 || first === undefined || !isListNode(parent)) return false
   const isWhole = copied.length < nodes.length
   const hasMonths = new Set(copied.filter(isItem).map(({ attrs }) => attrs['months'] as unknown)).size > 1
   if (isItem(parent) && ((isWhole && hasMonths) || (copied.length > 1 && isCutMonth(doc, first, nodes[0]))))
@@ -64,10 +64,10 @@ function pasteOwnLines(editor: Editor, nodes: readonly Node[]): boolean {
   const isLine = (node: Node): boolean =>
     isParagraph(node) || (isListEntry(node) && (!isItem(node) || isListEntry(parent)))
   if (hasMonths || !copied.every(isLine)) return false
-  const lines = copied.flatMap((node): Line[] => {
+  const lines = copied.flatMap((node): PastedLine[] => {
     const entry = entryBeside(parent, node)
     if (entry) noteReworded(editor.state, node, entry)
-    return entry ? [{ content: entry.content, entry }] : linesOf([node])
+    return entry ? [{ content: entry.content, entry }] : pastedLinesOf([node])
   })
   if (isWhole || lines.length > 1)
     return dispatch(editor, (tr) => insertLines(tr, lines, isWhole || undefined))
@@ -88,9 +88,9 @@ function pasteLine(editor: Editor, line: Node, isStructured: boolean): boolean {
   // At the start of an entry or list item, the pasted number would be printed beside its own.
   const isLabelled =
     $from.parentOffset === textMarker($from.parent).length &&
-    (isListLine($from.parent) || $from.node(-1).type.name === NODES.listItem)
+    (isListNode($from.parent) || $from.node(-1).type.name === NODES.listItem)
   if (!isStructured && !isLabelled) return false
-  const content = isLabelled ? (linesOf([line])[0]?.content ?? line.content) : line.content
+  const content = isLabelled ? (pastedLinesOf([line])[0]?.content ?? line.content) : line.content
   return dispatch(editor, (tr) => tr.replaceSelection(new Slice(content, 0, 0)))
 }
 

@@ -1,7 +1,7 @@
 import type { HeadingLevel } from '#shared/plan/blocks/block.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { alignsByLine } from '#shared/reading/inputs/alignBlocks.ts'
-import type { Cell } from '#shared/reading/inputs/docx/cell.ts'
+import type { ImportedCell } from '#shared/reading/inputs/docx/cell.ts'
 import type { DocumentText } from '#shared/reading/inputs/docx/document.ts'
 import type { HtmlLine } from '#shared/reading/inputs/html/lineWriter.ts'
 import { landscapePages } from '#shared/reading/inputs/html/pageLayout.ts'
@@ -10,7 +10,7 @@ import { type SpannedCell, walkHtml } from '#shared/reading/inputs/html/walk.ts'
 import { marksByLine } from '#shared/reading/inputs/marked.ts'
 
 /** Drops rows without cells of their own, and ends row spans at the last row. */
-function withoutEmptyRows(rows: readonly SpannedCell[][]): Cell[][] {
+function withoutEmptyRows(rows: readonly SpannedCell[][]): ImportedCell[][] {
   const hasCells = rows.map((row) => row.length > 0)
   return rows.flatMap((row, at) =>
     row.length === 0

@@ -11,7 +11,7 @@ import { type NodeJson, nodesOfBlocks } from '#shared/text/toDoc.ts'
 import { isPlaceholderTitle, isBlankPlan } from '../commands/blank.ts'
 import { setFieldPlacement } from '../commands/fieldPlacement.ts'
 import { setMasthead } from '../commands/masthead.ts'
-import { isTitle } from '../commands/title.ts'
+import { isTitleNode } from '../commands/title.ts'
 import { labelledTextOf, typedPlanOf } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { asOneUndo } from '../yjs/undo.ts'
@@ -38,7 +38,7 @@ const mastheadLines = (masthead: Masthead): NodeJson[] =>
 /** Whether the blocks replace the document: it is blank, and no title that someone wrote would be lost. */
 function replacesDocument(doc: Node, blocks: readonly Block[]): boolean {
   if (!isBlankPlan(doc)) return false
-  if (!isTitle(doc.firstChild)) return true
+  if (!isTitleNode(doc.firstChild)) return true
   const currentTitle = doc.textContent.trim()
   const title = blocks.find(({ kind, level }) => kind === 'heading' && level === 0)?.text.trim()
   return (

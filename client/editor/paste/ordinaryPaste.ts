@@ -9,7 +9,7 @@ import { NODE_DEPTH } from '#shared/text/schema.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
 import { undoManagerOf } from '../yjs/binding.ts'
 import { pasteEntries } from './entries.ts'
-import { MAX_CELLS, visibleHtml } from './visibleHtml.ts'
+import { MAX_PASTED_CELLS, visibleHtml } from './visibleHtml.ts'
 
 export type Pasted = { text: string; html: string }
 
@@ -19,7 +19,8 @@ const MAX_TEXT_LENGTH = 300_000
 const MAX_HTML_LENGTH = 30 * MAX_TEXT_LENGTH
 
 /** Counts cells without parsing, which can take half a minute for a large spreadsheet. */
-const hasTooManyCells = (html: string): boolean => (html.match(/<t[dh][\s>]/giu)?.length ?? 0) > MAX_CELLS
+const hasTooManyCells = (html: string): boolean =>
+  (html.match(/<t[dh][\s>]/giu)?.length ?? 0) > MAX_PASTED_CELLS
 
 export const isTooLong = ({ text, html }: Pasted): boolean =>
   text.length > MAX_TEXT_LENGTH || html.length > MAX_HTML_LENGTH || hasTooManyCells(html)

@@ -3,7 +3,7 @@ import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 const stripWhitespace = (line: string): string => line.replace(/\s+/gu, '')
 
 /** A key for matching lines: the text without its number and whitespace. */
-export const lineKey = (line: string): string =>
+export const pastedLineKey = (line: string): string =>
   stripWhitespace(line.slice(typedNumber(line)?.text.length ?? 0))
 
 /**
@@ -14,7 +14,7 @@ export function withPlainNumbers(text: string, plain: string): string {
   const numbers = new Map<string, string[]>()
   for (const line of plain.split('\n')) {
     const trimmed = line.trim()
-    const key = lineKey(trimmed)
+    const key = pastedLineKey(trimmed)
     if (key === '') continue
     const queue = numbers.get(key) ?? []
     numbers.set(key, queue)
@@ -25,7 +25,7 @@ export function withPlainNumbers(text: string, plain: string): string {
     .split('\n')
     .map((line) => {
       const trimmed = line.trim()
-      const number = numbers.get(lineKey(trimmed))?.pop() ?? ''
+      const number = numbers.get(pastedLineKey(trimmed))?.pop() ?? ''
       if (number === '') return line
       return `${number}${trimmed.slice(typedNumber(trimmed)?.text.length ?? 0)}`
     })

@@ -5,13 +5,13 @@ import { insertBlocks } from './insertBlocks.ts'
 import { clipboardContent } from './ordinaryPaste.ts'
 import { readPasted } from './readPasted.ts'
 import { removeClutter } from './removeClutter.ts'
-import type { ReadText } from './readText.ts'
+import type { PastedPlan } from './readPastedText.ts'
 
 /** Called before the blocks are inserted. `isFirst` is true if the plan had at most a title. */
-export type OnRead = (read: ReadText, isFirst: boolean) => void
+export type OnRead = (read: PastedPlan, isFirst: boolean) => void
 
 /** Replaces the selection of `tr` with a plan that was read. */
-export function insertPlan(editor: Editor, read: ReadText, onRead: OnRead, tr: Transaction): void {
+export function insertPastedPlan(editor: Editor, read: PastedPlan, onRead: OnRead, tr: Transaction): void {
   onRead(read, isBlankPlan(tr.doc))
   insertBlocks(editor, read, tr)
   // A second undo step, so that the web page's lines can come back alone.
@@ -42,7 +42,7 @@ export const PlanPaste = Extension.create<{ onRead: OnRead }>({
             if (isPlain || pasted.text + pasted.html === '') return false
             const read = readPasted(editor, pasted, slice)
             if (typeof read === 'boolean') return read
-            insertPlan(editor, read, options.onRead, view.state.tr)
+            insertPastedPlan(editor, read, options.onRead, view.state.tr)
             return true
           },
         },

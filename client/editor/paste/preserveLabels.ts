@@ -1,7 +1,7 @@
 import type { Transaction } from '@tiptap/pm/state'
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { keepNumbers, type Wanted } from '#shared/plan/numbering/keepNumbers.ts'
+import { keepNumbers, type WantedLabel } from '#shared/plan/numbering/keepNumbers.ts'
 import { type BlockLabel, blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { isNamed } from '#shared/text/fromDoc.ts'
 import { blocksOfEditor } from '../readings/blocks.ts'
@@ -33,7 +33,7 @@ export function preserveLabels(
   const inserted = labelsById(read.front, read.blocks)
   const old = labelsById(before.front, before.blocks)
   let isAfterInsertion = false
-  const wanted = blocks.map(({ id }): Wanted => {
+  const wanted = blocks.map(({ id }): WantedLabel => {
     const label = inserted.get(id)
     isAfterInsertion ||= label !== undefined
     if (label !== undefined) return label

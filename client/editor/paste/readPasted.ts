@@ -7,7 +7,7 @@ import { pasteFragment } from './fragment.ts'
 import { canInsertBlocks } from './insertBlocks.ts'
 import type { Pasted } from './ordinaryPaste.ts'
 import { readHtml } from './readHtml.ts'
-import { type ReadText, readText } from './readText.ts'
+import { type PastedPlan, readPastedText } from './readPastedText.ts'
 import { isOwnHtml } from './visibleHtml.ts'
 
 /** Structure that plain text loses: lists, headings, tables and Word's list paragraphs. */
@@ -16,21 +16,21 @@ const STRUCTURED_HTML = /<(?:table|[uo]l|h[1-6])[\s>]|mso-list/iu
 const isMultiline = (text: string): boolean =>
   text.split('\n').filter((line) => line.trim() !== '').length > 1
 
-const hasPlanContent = ({ plan }: ReadText): boolean =>
+const hasPlanContent = ({ plan }: PastedPlan): boolean =>
   plan.title !== null || plan.sections.length + plan.goals.length + plan.monthly.length > 0
 
 /** Prefers the plain text, which has the numbers as displayed, unless the HTML has more structure. */
-export function readContent({ text, html }: Pasted): ReadText | null {
+export function readContent({ text, html }: Pasted): PastedPlan | null {
   const plain = visibleText(text)
   if (STRUCTURED_HTML.test(html) || (html !== '' && !isMultiline(plain))) return readHtml(html, plain)
-  return isMultiline(plain) ? readText(plain, html) : null
+  return isMultiline(plain) ? readPastedText(plain, html) : null
 }
 
 /**
  * Returns the blocks of a pasted plan: one with a title, section, goal or monthly item. Anything smaller is pasted
  * here, which gives true, or is left to the usual paste.
  */
-export function readPasted(editor: Editor, { text, html }: Pasted, slice: Slice): ReadText | boolean {
+export function readPasted(editor: Editor, { text, html }: Pasted, slice: Slice): PastedPlan | boolean {
   const isStructured = STRUCTURED_HTML.test(html)
   if (isOwnHtml(html)) return pasteFragment(editor, slice.content.content, { isOwn: true, isStructured })
   const read = readContent({ text, html })

@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import type { Transaction } from '@tiptap/pm/state'
-import type { Place } from '#shared/reading/proofreading/finding.ts'
+import type { ProofPlace } from '#shared/reading/proofreading/finding.ts'
 import { monthHeadingOf } from '#shared/reading/reader/values.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { inlineText } from '../commands/replaceText.ts'
@@ -71,7 +71,10 @@ function rejoinMonthHeading(tr: Transaction, heading: TopBlock, item: TopBlock):
 }
 
 /** Removes the places that are still unedited, in one undo step: whole blocks, or a title's end. Returns how many. */
-export function removeClutter(editor: Editor, clutter: readonly Pick<Place, 'block' | 'text'>[]): number {
+export function removeClutter(
+  editor: Editor,
+  clutter: readonly Pick<ProofPlace, 'block' | 'text'>[],
+): number {
   const { doc, tr } = editor.state
   const textById = new Map(clutter.map(({ block, text }) => [block as string, text]))
   const clutterIn = (node: Node): string | undefined => textById.get(node.attrs['id'] as string)

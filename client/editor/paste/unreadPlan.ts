@@ -3,19 +3,19 @@ import type { Editor } from '@tiptap/core'
 import { DOMSerializer, Fragment, type Node } from '@tiptap/pm/model'
 import { TextSelection } from '@tiptap/pm/state'
 import { NODES } from '#shared/text/schema.ts'
-import { isTitle } from '../commands/title.ts'
+import { isTitleNode } from '../commands/title.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { beforeUnreadPaste } from './ordinaryPaste.ts'
-import { insertPlan, type OnRead } from './planPaste.ts'
+import { insertPastedPlan, type OnRead } from './planPaste.ts'
 import { readContent } from './readPasted.ts'
-import type { ReadText } from './readText.ts'
+import type { PastedPlan } from './readPastedText.ts'
 
 /** Consecutive top-level nodes. */
 type Run = { from: number; to: number; nodes: Node[] }
 
 const isEntry = ({ type }: Node): boolean => type.name === NODES.goal || type.name === NODES.monthlyItem
 const isStructure = (node: Node): boolean =>
-  isEntry(node) || (node.type.name === NODES.heading && !isTitle(node))
+  isEntry(node) || (node.type.name === NODES.heading && !isTitleNode(node))
 const hasImage = (node: Node): boolean => node.type.name === NODES.image || node.children.some(hasImage)
 
 /** A list or table goes by its first item or cell. */
@@ -30,7 +30,7 @@ function unreadRuns({ view, state: { doc } }: Editor): Run[] {
   doc.forEach((node, from) => {
     // Reading these again would lose their months or their picture.
     if (isEntry(node) || hasImage(node)) return
-    if (isTitle(node) || old.has(idOf(node))) return
+    if (isTitleNode(node) || old.has(idOf(node))) return
     const to = from + node.nodeSize
     const last = runs.at(-1)
     if (last?.to === from) {
@@ -41,7 +41,7 @@ function unreadRuns({ view, state: { doc } }: Editor): Run[] {
   return runs
 }
 
-function readNodes({ schema }: Editor, nodes: readonly Node[]): ReadText | null {
+function readNodes({ schema }: Editor, nodes: readonly Node[]): PastedPlan | null {
   const content = Fragment.from(nodes)
   const container = document.createElement('div')
   container.append(DOMSerializer.fromSchema(schema).serializeFragment(content))
@@ -49,7 +49,7 @@ function readNodes({ schema }: Editor, nodes: readonly Node[]): ReadText | null 
 }
 
 /** The first run that would gain a section, a goal or a monthly item from being read. */
-export function findUnreadPlan(editor: Editor): (Run & { read: ReadText }) | null {
+export function findUnreadPlan(editor: Editor): (Run & { read: PastedPlan }) | null {
   for (const run of unreadRuns(editor)) {
     const read = readNodes(editor, run.nodes)
     const gains = read?.blocks.some(({ kind, level }) =>
@@ -66,6 +66,6 @@ export function readUnreadPlan(editor: Editor, onRead: OnRead): void {
   if (found === null) return
   const { tr, schema } = editor.state
   tr.replaceWith(found.from, found.to, schema.node(NODES.paragraph, { id: newBlockId() }))
-  insertPlan(editor, found.read, onRead, tr.setSelection(TextSelection.create(tr.doc, found.from + 1)))
+  insertPastedPlan(editor, found.read, onRead, tr.setSelection(TextSelection.create(tr.doc, found.from + 1)))
   beforeUnreadPaste.delete(editor.view)
 }

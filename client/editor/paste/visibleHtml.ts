@@ -14,4 +14,4 @@ export function visibleHtml(html: string): string {
 }
 
 /** The most table cells in one paste. A year's schedule has a few hundred. */
-export const MAX_CELLS = 5_000
+export const MAX_PASTED_CELLS = 5_000

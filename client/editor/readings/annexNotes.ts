@@ -7,17 +7,17 @@ import type { Reading } from '#shared/reading/reader/entries.ts'
 import { annexedRanges, entriesByBlock } from '#shared/reading/render/printedFields.ts'
 import type { TypedPlanState } from './typedPlan.ts'
 
-export type Notes = readonly { from: number; to: number }[]
+export type AnnexNoteRanges = readonly { from: number; to: number }[]
 
 export const sameItems = <T>(a: readonly T[], b: readonly T[]): boolean =>
   a.length === b.length && a.every((item, index) => item === b[index])
 
-export const NO_NOTES: Notes = []
+export const NO_NOTES: AnnexNoteRanges = []
 const entriesOf = memoizeWeak(entriesByBlock)
-const known = new WeakMap<Block, { entries: readonly Reading[]; notes: Notes }>()
+const known = new WeakMap<Block, { entries: readonly Reading[]; notes: AnnexNoteRanges }>()
 
 /** A block's ranges that an annex would take. Returns the same array while the block and its entries are unchanged. */
-export function notesOf(plan: Plan, block: Block): Notes {
+export function notesOf(plan: Plan, block: Block): AnnexNoteRanges {
   const entries = entriesOf(plan).get(block.id)
   if (entries === undefined) return NO_NOTES
   const before = known.get(block)
@@ -36,7 +36,7 @@ export const hasAnnexFields = memoizeWeak(({ plan, blocks }: ReadBlocks): boolea
 )
 
 /** The notes of a paragraph whose `text` begins at `start` in its block. Other marks split a note, so its ends are marked. */
-export const noteDecorations = (text: string, notes: Notes, start = 0): Decoration[] =>
+export const noteDecorations = (text: string, notes: AnnexNoteRanges, start = 0): Decoration[] =>
   notes.flatMap((note) => {
     const [left, to] = [Math.max(0, note.from - start), Math.min(text.length, note.to - start)]
     const from = to - text.slice(left, Math.max(left, to)).trimStart().length

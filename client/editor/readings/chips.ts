@@ -1,16 +1,16 @@
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { formatDeadline, formatMonths, partInWords } from '#shared/reading/render/notes.ts'
-import { type FixField, LABELLED_AS } from './fixRequest.ts'
+import { type CorrectableField, LABELLED_AS } from './fixRequest.ts'
 import { editorWords } from '../messages/editor.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
-import { amountWords, targetWords, typedWords } from './targetWords.ts'
+import { amountLabel, targetWords, typedFieldWords } from './targetWords.ts'
 
 /** One thing that was read, with its field in the form. An open chip needs a decision. */
 export type Chip = {
   words: string
-  field: FixField | null
+  field: CorrectableField | null
   isOpen: boolean
   /** An owner's name. */
   quote?: string
@@ -18,7 +18,7 @@ export type Chip = {
   why?: string
 }
 
-function doubtChips({ doubt }: Goal | MonthlyItem, field: FixField | null): Chip[] {
+function doubtChips({ doubt }: Goal | MonthlyItem, field: CorrectableField | null): Chip[] {
   // A second date is seldom the entry's own, so only the notes of 检查 have it. An undecided sum is amber itself.
   if (doubt === null || doubt.reason === 'two-dates' || doubt.reason === 'unclear-sum') return []
   const why = messagesNow(readingWords).why(doubt.reason, doubt.readings)
@@ -26,8 +26,8 @@ function doubtChips({ doubt }: Goal | MonthlyItem, field: FixField | null): Chip
 }
 
 /** The chip of a field's value, or else of the words that it was kept as. */
-function fieldChips(entry: Goal | MonthlyItem, field: FixField, value?: string | null): Chip[] {
-  const words = value ?? typedWords(entry, LABELLED_AS[field])
+function fieldChips(entry: Goal | MonthlyItem, field: CorrectableField, value?: string | null): Chip[] {
+  const words = value ?? typedFieldWords(entry, LABELLED_AS[field])
   return words ? [{ words, field, isOpen: field === 'pending' }] : []
 }
 
@@ -48,7 +48,7 @@ export function goalChips(goal: Goal): Chip[] {
       partInWords(goal) ?? (formatDeadline(goal.deadline, currentLanguage()) || null),
     ),
     ...ownerChips(goal),
-    ...fieldChips(goal, 'amount', goal.amount && amountWords(goal.amount, reading)),
+    ...fieldChips(goal, 'amount', goal.amount && amountLabel(goal.amount, reading)),
     ...doubtChips(goal, 'figure'),
   ]
 }
@@ -67,7 +67,7 @@ export function itemChips(item: MonthlyItem, headingMonths?: unknown): Chip[] {
     ...fieldChips(item, 'months', isInHeading ? null : when || null),
     ...fieldChips(item, 'recurrence', item.recurrence?.text),
     ...fieldChips(item, 'pending', item.pending ? words.pending : ''),
-    ...fieldChips(item, 'amount', item.amount && amountWords(item.amount, reading)),
+    ...fieldChips(item, 'amount', item.amount && amountLabel(item.amount, reading)),
     ...ownerChips(item),
     ...doubtChips(item, null),
   ]

@@ -20,7 +20,7 @@ export function shownReadings(plan: Plan, block: BlockId): Reading[] {
 }
 
 /** `siblings` are the readings of its block. */
-export function refOf(reading: Reading, siblings: readonly Reading[]): EntryRef {
+export function entryRefOf(reading: Reading, siblings: readonly Reading[]): EntryRef {
   const kind = kindOf(reading)
   return {
     block: reading.block,

@@ -12,9 +12,9 @@ export const FIX_FIELDS = [
   'recurrence',
   'amount',
 ] as const
-export type FixField = (typeof FIX_FIELDS)[number]
+export type CorrectableField = (typeof FIX_FIELDS)[number]
 /** The label that the text has for each. */
-export const LABELLED_AS: Record<FixField, FieldName> = {
+export const LABELLED_AS: Record<CorrectableField, FieldName> = {
   figure: 'target',
   deadline: 'due',
   months: 'due',
@@ -34,7 +34,7 @@ export type NewEntry = {
 export type { EntryRef }
 /** A request for an entry's fields. */
 export type FixRequest = EntryRef & {
-  field: FixField | null
+  field: CorrectableField | null
   anchor: HTMLElement
   /** The block does not exist until its form is saved. */
   adding?: NewEntry
@@ -47,12 +47,12 @@ export function openFields(detail: FixRequest): void {
 }
 
 /** Opens an entry's fields next to `anchor`. */
-export function requestFix(anchor: HTMLElement, entry: EntryRef, field: FixField | null): void {
+export function requestFix(anchor: HTMLElement, entry: EntryRef, field: CorrectableField | null): void {
   openFields({ ...entry, field, anchor })
 }
 
 /** Tags the element that opens this field. */
-export function markFixTrigger(element: HTMLElement, field: FixField | null, index: number): void {
+export function markFixTrigger(element: HTMLElement, field: CorrectableField | null, index: number): void {
   element.dataset['fixField'] = field ?? ''
   element.dataset['fixIndex'] = `${index}`
 }

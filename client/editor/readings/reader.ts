@@ -14,7 +14,7 @@ import { lastReading } from '../../sync/merge/lastReading.ts'
 import { bindingOf } from '../yjs/binding.ts'
 import { undoRepairKey } from '../yjs/safeUndo.ts'
 import { repairTails } from '../yjs/undoTails.ts'
-import { type Notes, notesOf, sameItems } from './annexNotes.ts'
+import { type AnnexNoteRanges, notesOf, sameItems } from './annexNotes.ts'
 import { shownReadings } from './entryRefs.ts'
 import { barOf, keyOfSums, type SumMark, sumMarksOf } from './lineMarks.ts'
 import { nestedMarks } from './nestedMarks.ts'
@@ -28,7 +28,13 @@ export const findingsOf = memoizeWeak(({ plan, front, blocks }: TypedPlanState):
 
 const cache = new WeakMap<
   Node,
-  { readings: readonly Reading[]; notes: Notes | null; sums: string; language: Language; set: DecorationSet }
+  {
+    readings: readonly Reading[]
+    notes: AnnexNoteRanges | null
+    sums: string
+    language: Language
+    set: DecorationSet
+  }
 >()
 
 /** `decorateReadings`, memoized by node, readings, notes, sums and language. */
@@ -36,7 +42,7 @@ function readingsOf(
   node: Node,
   id: BlockId,
   readings: readonly Reading[],
-  notes: Notes | null,
+  notes: AnnexNoteRanges | null,
   marks: readonly SumMark[],
 ): DecorationSet {
   const before = cache.get(node)
@@ -48,8 +54,8 @@ function readingsOf(
   return set
 }
 
-/** Gives `TypedPlan` the reader, which loads after the editor. */
-export const Reader = Extension.create({
+/** Gives `TypedPlanExtension` the reader, which loads after the editor. */
+export const ReaderExtension = Extension.create({
   name: 'reader',
   addProseMirrorPlugins() {
     const read = makeReader()

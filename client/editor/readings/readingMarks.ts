@@ -6,9 +6,9 @@ import { isCorrected } from '#shared/plan/decisions/correction.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { type Reading, valueSpans } from '#shared/reading/reader/entries.ts'
 import type { Span } from '#shared/reading/reader/text.ts'
-import { noteDecorations, type Notes } from './annexNotes.ts'
+import { noteDecorations, type AnnexNoteRanges } from './annexNotes.ts'
 import { type Chip, goalChips, itemChips } from './chips.ts'
-import { refOf } from './entryRefs.ts'
+import { entryRefOf } from './entryRefs.ts'
 import { type EntryRef, LABELLED_AS, markFixTrigger, requestFix } from './fixRequest.ts'
 import { sumDecorations, type SumMark } from './lineMarks.ts'
 
@@ -83,7 +83,7 @@ export function marksAndChips(
   const marks: (Chip & Span)[] = []
   const chips: EntryChip[] = []
   for (const reading of readings) {
-    const [entry, spans] = [refOf(reading, readings), valueSpans(text, reading)]
+    const [entry, spans] = [entryRefOf(reading, readings), valueSpans(text, reading)]
     const earlier = new Set([...marks, ...chips].map(({ words }) => words))
     for (const chip of 'metric' in reading ? goalChips(reading) : itemChips(reading, headingMonths)) {
       const span = spanOf(text, reading, spans, chip)
@@ -106,7 +106,7 @@ export function decorateReadings(
   node: Node,
   id: BlockId,
   readings: readonly Reading[],
-  notes: Notes | null,
+  notes: AnnexNoteRanges | null,
   sums: readonly SumMark[],
 ): DecorationSet {
   const { size } = node.content

@@ -38,8 +38,8 @@ export function targetWords(goal: Target, words: ReadingWords): string | null {
 }
 
 /** A sum of money in words: 约3万元, 300元/人. */
-export const amountWords = (amount: Amount, words: ReadingWords): string => targetWords(amount, words) ?? ''
+export const amountLabel = (amount: Amount, words: ReadingWords): string => targetWords(amount, words) ?? ''
 
 /** A field as it was typed; null if the text has no words for it, or they were corrected. */
-export const typedWords = (reading: Pick<Goal, 'fixed' | 'words'>, name: FieldName): string | null =>
+export const typedFieldWords = (reading: Pick<Goal, 'fixed' | 'words'>, name: FieldName): string | null =>
   isCorrected(reading, name) ? null : (reading.words?.[name] ?? null)

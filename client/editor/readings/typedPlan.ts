@@ -58,7 +58,7 @@ export function labelledTextOf(state: EditorState): LabelledText | undefined {
 }
 
 /** The month heading and the number or dash that the page shows for a top-level line. */
-export function labelOf(state: EditorState, node: Node): { marker: string; monthHeading: string } {
+export function shownLabelOf(state: EditorState, node: Node): { marker: string; monthHeading: string } {
   // Typing changes no label, so this needs no new reading.
   const { blocks = [], labels = [] } = shownPlanOf(state) ?? {}
   const at = blocks.findIndex(({ id }) => id === node.attrs['id'])
@@ -139,7 +139,7 @@ function refresher(view: EditorView): PluginView {
 }
 
 /** Keeps the typed plan and its decorations. A key only moves the decorations; the reader runs in the pause. */
-export const TypedPlan = Extension.create<{ front: () => Front; isWordsOnly: boolean }>({
+export const TypedPlanExtension = Extension.create<{ front: () => Front; isWordsOnly: boolean }>({
   name: 'typedPlan',
   addProseMirrorPlugins() {
     const labelsOf = memoizedBlockLabels()

@@ -72,8 +72,8 @@ const proseBlock = (name: 'goal' | 'monthlyItem') =>
     },
   })
 
-export const Goal = proseBlock('goal')
-export const MonthlyItem = proseBlock('monthlyItem')
+export const GoalNode = proseBlock('goal')
+export const MonthlyItemNode = proseBlock('monthlyItem')
 
 export const NUMBER_SIGNS = /^#{1,5}\s$/u
 

@@ -1,7 +1,7 @@
 import type { NodeViewRenderer, NodeViewRendererProps } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import type { Decoration, NodeView, ViewMutationRecord } from '@tiptap/pm/view'
-import { sum, TOTAL_SHARES } from '#shared/plan/blocks/columns.ts'
+import { plainSum, TOTAL_SHARES } from '#shared/plan/blocks/columns.ts'
 import type { Orientation } from '#shared/plan/blocks/layout.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 import { moveBorder, setShares, sharesOf } from './columnWidths.ts'
@@ -46,7 +46,7 @@ class TableView implements NodeView {
   }
 
   private draw(shares: number[]): void {
-    const total = sum(shares)
+    const total = plainSum(shares)
     const columns = shares.map((share) => {
       const column = document.createElement('col')
       column.style.width = `${(100 * share) / total}%`

@@ -8,7 +8,7 @@ import { toggleList } from '../commands/toggleList.ts'
 import { pickImage } from '../image/insertImages.ts'
 
 /** A menu entry. `label` is in the interface language, and `names` are search aliases. */
-export type Command = {
+export type SlashCommand = {
   id: string
   label: string
   names: readonly string[]
@@ -24,7 +24,7 @@ const HEADING_NAMES = [
 const CHINESE_NAMES = ['一级标题', '二级标题', '三级标题', '四级标题']
 
 /** A command that converts the cursor's block to `type`. */
-const blockCommand = (type: string, label: string, names: string, attributes = {}): Command => ({
+const blockCommand = (type: string, label: string, names: string, attributes = {}): SlashCommand => ({
   id: type,
   label,
   names: names.split(' '),
@@ -42,7 +42,7 @@ function selectFirstCell(editor: Editor, from: number): void {
 }
 
 /** All commands, in the order of the menu. */
-export function commands(): Command[] {
+export function commands(): SlashCommand[] {
   const words = messagesNow(editorWords)
   return [
     ...words.heading.map((label, index) => ({
@@ -93,10 +93,11 @@ export function commands(): Command[] {
 }
 
 /** The commands that turn a line of text into another kind of block. */
-export const conversions = (): Command[] => commands().filter(({ id }) => id !== 'table' && id !== 'image')
+export const conversions = (): SlashCommand[] =>
+  commands().filter(({ id }) => id !== 'table' && id !== 'image')
 
 /** Matches a substring of the label or a prefix of an alias. */
-export function findCommands(query: string): Command[] {
+export function findCommands(query: string): SlashCommand[] {
   const wanted = query.trim().toLowerCase()
   return commands().filter(
     ({ label, names }) =>

@@ -8,7 +8,7 @@ import { requestFix } from '../readings/fixRequest.ts'
 import { editorWords } from '../messages/editor.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
-import { type Command, findCommands } from './commands.ts'
+import { type SlashCommand, findCommands } from './commands.ts'
 import './slash.css'
 
 /** A request from the ＋ button to open the menu on a line, without typing a slash. */
@@ -41,7 +41,7 @@ class Menu {
   private readonly element = document.createElement('div')
   private readonly list = document.createElement('div')
   private readonly hint = document.createElement('p')
-  private matches: Command[] = []
+  private matches: SlashCommand[] = []
   private selected = 0
   private from = 0
   private dismissedAt = -1
@@ -162,7 +162,7 @@ class Menu {
     this.selected = 0
   }
 
-  private run(command: Command): void {
+  private run(command: SlashCommand): void {
     this.close()
     this.editor.chain().deleteRange({ from: this.from, to: this.editor.state.selection.from }).run()
     command.run(this.editor)

@@ -14,7 +14,7 @@ import { BlockStyleMenu } from './BlockStyles.tsx'
 import { FindBar } from './FindBar.tsx'
 import { ToolButton, ToolButtons } from './ToolButton.tsx'
 import { onToolRequest } from './toolRequest.ts'
-import { type Tool, useFormatTools } from './useFormatTools.ts'
+import { type FormatTool, useFormatTools } from './useFormatTools.ts'
 import { WordCount } from './WordCount.tsx'
 import './toolbar.css'
 
@@ -23,7 +23,7 @@ type ToolMenuProps = {
   label: string
   /** Without an icon, the label is shown. */
   icon?: LucideIcon
-  tools: readonly Tool[]
+  tools: readonly FormatTool[]
   children?: ReactNode
 }
 

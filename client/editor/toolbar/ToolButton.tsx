@@ -4,7 +4,7 @@ import type { ComponentProps, SyntheticEvent } from 'react'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { keysLabel } from '../../lib/shortcuts.ts'
-import type { Tool } from './useFormatTools.ts'
+import type { FormatTool } from './useFormatTools.ts'
 
 type Props = ComponentProps<'button'> & {
   label: string
@@ -40,7 +40,7 @@ export const ToolButton = ({ disabled = false, onClick, ...props }: Props) => (
   <Toolbar.Button disabled={disabled} onClick={onClick} render={<IconButton {...props} />} />
 )
 
-export const ToolButtons = ({ tools }: { tools: readonly Tool[] }) =>
+export const ToolButtons = ({ tools }: { tools: readonly FormatTool[] }) =>
   tools.map(({ label, icon, keys, isActive, disabled, run }) => (
     <ToolButton
       key={label}

@@ -59,7 +59,7 @@ import { pickImage } from '../image/insertImages.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 import { undoManagerOf } from '../yjs/binding.ts'
 
-export type Tool = {
+export type FormatTool = {
   label: string
   icon: LucideIcon
   keys?: Shortcut
@@ -68,7 +68,7 @@ export type Tool = {
   disabled?: boolean
   run: () => void
 }
-type Tools = Record<'history' | 'marks' | 'moreMarks' | 'align' | 'lists' | 'insert', Tool[]>
+type Tools = Record<'history' | 'marks' | 'moreMarks' | 'align' | 'lists' | 'insert', FormatTool[]>
 
 const HISTORY_TOOLS = [
   { name: 'undo', icon: Undo2, keys: 'undo' },

@@ -12,7 +12,7 @@ import { sharedEnd, sharedStart } from '#shared/text/sharedEnds.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { bindingOf } from './binding.ts'
 import { COMPOSITION, CompositionUndo } from './compositionUndo.ts'
-import { itemsOf, textOf } from './items.ts'
+import { itemsOf, itemText } from './items.ts'
 import { rebaseInput } from './rebaseInput.ts'
 
 /**
@@ -32,7 +32,7 @@ function patchComposedText(view: EditorView, block: Y.XmlElement, composed: stri
     .toArray()
     .map((child) =>
       child instanceof Y.XmlText
-        ? [...itemsOf(child)].map((item) => (item.deleted ? '' : textOf(item))).join('')
+        ? [...itemsOf(child)].map((item) => (item.deleted ? '' : itemText(item))).join('')
         : '\n',
     )
     .join('')

@@ -4,19 +4,20 @@ import * as Y from 'yjs'
 export type Struct = Y.Item | Y.GC
 export type IdSet = Y.Transaction['deleteSet']
 
-export const structAt = (doc: Y.Doc, id: Y.ID): Struct => Y.getItem(doc.store, id)
+export const structContaining = (doc: Y.Doc, id: Y.ID): Struct => Y.getItem(doc.store, id)
 
 export const isLive = (struct: Struct): boolean => !struct.deleted
 
-export const keyOf = ({ client, clock }: Y.ID, offset = 0): string => `${client}:${clock + offset}`
+export const itemKey = ({ client, clock }: Y.ID, offset = 0): string => `${client}:${clock + offset}`
 
-export const textOf = ({ content }: Y.Item): string => (content instanceof Y.ContentString ? content.str : '')
+export const itemText = ({ content }: Y.Item): string =>
+  content instanceof Y.ContentString ? content.str : ''
 
 export const typeOf = (struct: Struct): unknown =>
   struct instanceof Y.Item && struct.content instanceof Y.ContentType ? struct.content.type : null
 
 /** The item of the type that contains this one; null at the top level. */
-export const parentOf = ({ parent }: Y.Item): Y.Item | null =>
+export const parentItem = ({ parent }: Y.Item): Y.Item | null =>
   parent instanceof Y.AbstractType ? parent._item : null
 
 /** The children of a type in order, deleted ones included. */
@@ -25,7 +26,7 @@ export function* itemsOf(type: Y.XmlText | Y.XmlElement): Generator<Y.Item> {
 }
 
 /** Every id in `set` that is not in `except`. */
-export function* idsOf(set: IdSet, except: IdSet): Generator<Y.ID> {
+export function* idsExcept(set: IdSet, except: IdSet): Generator<Y.ID> {
   for (const [client, ranges] of set.clients)
     for (const { clock, len } of ranges)
       for (let offset = 0; offset < len; offset++) {
@@ -36,7 +37,7 @@ export function* idsOf(set: IdSet, except: IdSet): Generator<Y.ID> {
 
 /** Undo restores content as a copy. Follows those copies to the latest, or to the first inside `parent`. */
 export function latestCopy(doc: Y.Doc, id: Y.ID, parent?: Y.XmlText): { id: Y.ID; struct: Struct } {
-  const struct = structAt(doc, id)
+  const struct = structContaining(doc, id)
   if (!(struct instanceof Y.Item) || struct.redone === null || struct.parent === parent) return { id, struct }
   const { client, clock } = struct.redone
   return latestCopy(doc, Y.createID(client, clock + id.clock - struct.id.clock), parent)

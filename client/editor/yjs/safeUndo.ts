@@ -9,9 +9,9 @@ import * as Y from 'yjs'
 import { FRONT } from '#shared/text/schema.ts'
 import { type ChoiceRecord, CHOSEN, FOLLOWS_TEXT } from '../../sync/merge/origins.ts'
 import { undoManagerOf } from './binding.ts'
-import { itemsOf, parentOf, textOf } from './items.ts'
+import { itemsOf, parentItem, itemText } from './items.ts'
 import { UndoByText } from './undoByText.ts'
-import type { Step } from './undoPreview.ts'
+import type { UndoStep } from './undoPreview.ts'
 import { checkUndo } from './undoRules.ts'
 import { repeatedSteps } from './undoShared.ts'
 
@@ -45,22 +45,22 @@ declare module '@tiptap/core' {
   }
 }
 
-type StepEvent = { stackItem: Step; changedParentTypes: ReadonlyMap<unknown, unknown> }
+type StepEvent = { stackItem: UndoStep; changedParentTypes: ReadonlyMap<unknown, unknown> }
 
-const textBefore = (text: Y.XmlText, { insertions, deletions }: Step): string =>
+const textBefore = (text: Y.XmlText, { insertions, deletions }: UndoStep): string =>
   [...itemsOf(text)]
     .filter(({ id, deleted }) => !Y.isDeleted(insertions, id) && (!deleted || Y.isDeleted(deletions, id)))
-    .map(textOf)
+    .map(itemText)
     .join('')
 
 /**
  * Yjs restores a deleted text's words after the copy of their left neighbour. Of a neighbour that was itself restored
  * once and split since, it finds only the first piece. Splitting off the last character makes it find the end.
  */
-function splitRestored(transaction: Y.Transaction, { deletions }: Step): void {
+function splitRestored(transaction: Y.Transaction, { deletions }: UndoStep): void {
   const texts = new Set<Y.XmlText>()
   Y.iterateDeletedStructs(transaction, deletions, (item) => {
-    if (item instanceof Y.Item && item.parent instanceof Y.XmlText && parentOf(item)?.deleted)
+    if (item instanceof Y.Item && item.parent instanceof Y.XmlText && parentItem(item)?.deleted)
       texts.add(item.parent)
   })
   for (const text of texts)
@@ -73,7 +73,7 @@ function splitRestored(transaction: Y.Transaction, { deletions }: Step): void {
 }
 
 /** Runs at the start of a step that colleagues' edits have followed. Returns items that the step must leave. */
-type Repair = (transaction: Y.Transaction, step: Step) => readonly Y.Item[]
+type Repair = (transaction: Y.Transaction, step: UndoStep) => readonly Y.Item[]
 /** The plugin whose spec has a `repair`. It loads with the reader, because it needs the grammar of fields. */
 export const undoRepairKey = new PluginKey('undoRepair')
 
@@ -85,7 +85,7 @@ export function guardUndo(
   byText?: UndoByText,
 ): void {
   const { doc, deleteFilter } = manager
-  const records = new WeakMap<Step, Map<Y.XmlText, string>>()
+  const records = new WeakMap<UndoStep, Map<Y.XmlText, string>>()
   let kept: ReadonlySet<Y.Item | null> = new Set()
 
   const record = ({ stackItem, changedParentTypes }: StepEvent): void => {
@@ -98,11 +98,11 @@ export function guardUndo(
   manager.on('stack-item-updated', record)
   // A block that stays keeps its attributes: id, month, level.
   manager.deleteFilter = (item) =>
-    !kept.has(item.parentSub === null ? item : parentOf(item)) && deleteFilter(item)
+    !kept.has(item.parentSub === null ? item : parentItem(item)) && deleteFilter(item)
 
   // Steps with no foreign edit after them need no check.
-  const exposed = new WeakSet<Step>()
-  const repeated = new WeakSet<Step>()
+  const exposed = new WeakSet<UndoStep>()
+  const repeated = new WeakSet<UndoStep>()
   const expose = (transaction: Y.Transaction): void => {
     if (manager.trackedOrigins.has(transaction.origin) || transaction.origin === FOLLOWS_TEXT) return
     // A deletion that both made changes nothing here.
@@ -110,7 +110,7 @@ export function guardUndo(
     if (transaction.changed.size === 0) return
     for (const step of [...manager.undoStack, ...manager.redoStack]) exposed.add(step)
   }
-  const check = (step: Step): ReadonlySet<Y.Item> | null => {
+  const check = (step: UndoStep): ReadonlySet<Y.Item> | null => {
     if (repeated.has(step)) return null
     return exposed.has(step) ? checkUndo(doc, step, records.get(step)?.values() ?? []) : new Set()
   }

@@ -4,7 +4,7 @@ import { type EditorState, type Selection, TextSelection } from '@tiptap/pm/stat
 import { absolutePositionToRelativePosition, relativePositionToAbsolutePosition } from '@tiptap/y-tiptap'
 import type * as Y from 'yjs'
 import { bindingOf } from './binding.ts'
-import { isLive, structAt } from './items.ts'
+import { isLive, structContaining } from './items.ts'
 import { PositionMap } from './positionMap.ts'
 
 type SavedPosition = { $old: ResolvedPos; relative: Y.RelativePosition }
@@ -42,7 +42,7 @@ export function restoreSelection(saved: SavedSelection, state: EditorState): Sel
     const survives =
       relative.item === null
         ? $at?.parent.textContent.includes($old.parent.textContent) === true
-        : isLive(structAt(binding.doc, relative.item))
+        : isLive(structContaining(binding.doc, relative.item))
     if (isInBlock && survives) return $at
     map ??= new PositionMap(saved.doc, state.doc)
     return state.doc.resolve(map.find($old.pos) ?? (isInBlock ? $at.pos : map.nearest($old.pos)))

@@ -5,7 +5,7 @@ import type * as Y from 'yjs'
 import { FRONT } from '#shared/text/schema.ts'
 import { undoManagerOf } from './binding.ts'
 
-export type Snapshot = { body: Node; front: Record<string, unknown> }
+export type UndoSnapshot = { body: Node; front: Record<string, unknown> }
 
 /**
  * Prepares taking a step back from its texts. After `write`, `left` names the rows that stayed because
@@ -14,12 +14,12 @@ export type Snapshot = { body: Node; front: Record<string, unknown> }
 export type Reverse = (doc: Y.Doc, step: TextStep) => { write: () => void; left: () => string[] | null }
 
 /** An undo step that knows the text on both sides of it. The editor's nodes are shared, so that costs little. */
-export type TextStep = { before: Snapshot; after: Snapshot; reverse: Reverse }
+export type TextStep = { before: UndoSnapshot; after: UndoSnapshot; reverse: Reverse }
 
 /** By the undo manager's own steps. */
 export const textSteps = new WeakMap<object, TextStep>()
 
-export const snapshotOf = ({ state }: Editor, doc: Y.Doc): Snapshot => ({
+export const snapshotOf = ({ state }: Editor, doc: Y.Doc): UndoSnapshot => ({
   body: state.doc,
   front: doc.getMap(FRONT).toJSON(),
 })

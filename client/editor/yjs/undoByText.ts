@@ -7,12 +7,12 @@ import type * as Y from 'yjs'
 import { EXCLUSIVE } from '#shared/text/exclusive.ts'
 import { FRONT } from '#shared/text/schema.ts'
 import { snapshotOf, type TextStep, textSteps } from './undo.ts'
-import { type Step, UndoPreview } from './undoPreview.ts'
+import { type UndoStep, UndoPreview } from './undoPreview.ts'
 
-export type Action = 'undo' | 'redo'
+export type UndoAction = 'undo' | 'redo'
 
 /** Whether the step's blocks are no longer as it left them. A list or a table counts as a whole, for its totals and numbers. */
-function isRewritten({ state }: Editor, doc: Y.Doc, step: Step, { before, after }: TextStep): boolean {
+function isRewritten({ state }: Editor, doc: Y.Doc, step: UndoStep, { before, after }: TextStep): boolean {
   const { isOverwritten, isOrphaned } = new UndoPreview(doc, step)
   if (isOverwritten || isOrphaned) return true
   // A decision names its row's words, so a merge may have stored it again.
@@ -34,7 +34,7 @@ export class UndoByText {
   }
 
   /** Takes a step back that colleagues' edits have followed. False if that is left to Yjs. */
-  take(action: Action, step: Step, isRefused: boolean): boolean {
+  take(action: UndoAction, step: UndoStep, isRefused: boolean): boolean {
     const { editor, manager } = this
     const { doc } = manager
     const texts = textSteps.get(step)
@@ -58,7 +58,7 @@ export class UndoByText {
   }
 
   /** Runs the undo or redo of a step. That of a table edit is one too: it is exclusive, and has its texts. */
-  record<T>(action: Action, step: Step, run: () => T): T {
+  record<T>(action: UndoAction, step: UndoStep, run: () => T): T {
     const { editor, manager } = this
     const texts = textSteps.get(step)
     const opposite = (): object | undefined => manager[action === 'undo' ? 'redoStack' : 'undoStack'].at(-1)

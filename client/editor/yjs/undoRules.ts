@@ -1,13 +1,14 @@
 /** Decides whether a step can still be undone after colleagues' edits. */
 import * as Y from 'yjs'
 import { NODES } from '#shared/text/schema.ts'
-import { itemsOf, keyOf, textOf, typeOf } from './items.ts'
-import { type Character, type Step, UndoPreview } from './undoPreview.ts'
+import { itemsOf, itemKey, itemText, typeOf } from './items.ts'
+import { type PreviewCharacter, type UndoStep, UndoPreview } from './undoPreview.ts'
 
 const FIGURE = /\p{Nd}+(?:[.,:/．-]\p{Nd}+)*[百千万萬亿億]*|[〇零一二两兩三四五六七八九十百千万萬亿億]+/gu
 const CELLS: ReadonlySet<string> = new Set([NODES.tableCell, NODES.tableHeader])
 
-const join = (characters: readonly Character[]): string => characters.map(({ value }) => value).join('')
+const join = (characters: readonly PreviewCharacter[]): string =>
+  characters.map(({ value }) => value).join('')
 
 /** Whether an element or text would still hold words after the undo. */
 function keepsWords(item: Y.Item, preview: UndoPreview): boolean {
@@ -16,7 +17,9 @@ function keepsWords(item: Y.Item, preview: UndoPreview): boolean {
   return type instanceof Y.XmlElement && [...itemsOf(type)].some((child) => keepsWords(child, preview))
 }
 
-function figuresOf(characters: readonly Character[]): { figure: string; first: Character | undefined }[] {
+function figuresOf(
+  characters: readonly PreviewCharacter[],
+): { figure: string; first: PreviewCharacter | undefined }[] {
   return [...join(characters).matchAll(FIGURE)].map((match) => ({
     figure: match[0],
     first: characters[match.index],
@@ -24,7 +27,7 @@ function figuresOf(characters: readonly Character[]): { figure: string; first: C
 }
 
 /** Whether the result has a figure that neither stands there now nor did before the step. */
-function buildsFigure(characters: readonly Character[], original: string): boolean {
+function buildsFigure(characters: readonly PreviewCharacter[], original: string): boolean {
   const now = figuresOf(characters.filter(({ fate }) => fate !== 'restored'))
   const known = new Set(original.match(FIGURE))
   return figuresOf(characters.filter(({ fate }) => fate !== 'removed')).some(
@@ -34,7 +37,7 @@ function buildsFigure(characters: readonly Character[], original: string): boole
 }
 
 /** Whether restored words would have neither of their former neighbours, as after a split before them. */
-function losesContext(characters: readonly Character[], original: string): boolean {
+function losesContext(characters: readonly PreviewCharacter[], original: string): boolean {
   const result = characters.filter(({ fate }) => fate !== 'removed')
   const text = `\n${join(result)}\n`
   const mask = result.map(({ fate }) => (fate === 'restored' ? '+' : ' ')).join('')
@@ -45,8 +48,12 @@ function losesContext(characters: readonly Character[], original: string): boole
 }
 
 /** Whether a colleague wrote inside the step's words, or continued words that would return to another block. */
-function isBuiltOn(characters: readonly Character[], { removed }: UndoPreview, client: number): boolean {
-  const isRemoved = (id: Y.ID | null): boolean => id !== null && removed.has(keyOf(id))
+function isBuiltOn(
+  characters: readonly PreviewCharacter[],
+  { removed }: UndoPreview,
+  client: number,
+): boolean {
+  const isRemoved = (id: Y.ID | null): boolean => id !== null && removed.has(itemKey(id))
   const isMoved = !characters.some(({ fate }) => fate === 'restored')
   return characters.some(
     ({ fate, item }) =>
@@ -61,7 +68,7 @@ function isBuiltOn(characters: readonly Character[], { removed }: UndoPreview, c
  * Null if undoing the step would damage a colleague's edit. Otherwise the blocks that the step created and that
  * must stay, because a colleague wrote in them. `before` has the texts that the step changed, as they were.
  */
-export function checkUndo(doc: Y.Doc, step: Step, before: Iterable<string>): ReadonlySet<Y.Item> | null {
+export function checkUndo(doc: Y.Doc, step: UndoStep, before: Iterable<string>): ReadonlySet<Y.Item> | null {
   const preview = new UndoPreview(doc, step)
   const { containers, restored, removed } = preview
   const replaces = restored.size > 0
@@ -78,7 +85,7 @@ export function checkUndo(doc: Y.Doc, step: Step, before: Iterable<string>): Rea
     if (isCorrected && replaces) return null
   }
   const original = `\n${[...before].join('\n')}\n`
-  const restoresWords = [...restored].some((item) => textOf(item) !== '')
+  const restoresWords = [...restored].some((item) => itemText(item) !== '')
   for (const text of preview.texts) {
     const characters = preview.characters(text)
     if (buildsFigure(characters, original) || losesContext(characters, original)) return null

@@ -4,9 +4,9 @@
  */
 import * as Y from 'yjs'
 import { DELETED_BY_THEM, type DeletionTest } from '../../sync/merge/origins.ts'
-import { idsOf, itemsOf, structAt, textOf } from './items.ts'
+import { idsExcept, itemsOf, structContaining, itemText } from './items.ts'
 import { textSteps } from './undo.ts'
-import type { Step } from './undoPreview.ts'
+import type { UndoStep } from './undoPreview.ts'
 
 /** What a transaction both brought and dropped, as a merge's repair drops the second copy of a change. */
 type Dropped = {
@@ -19,7 +19,7 @@ type Dropped = {
 }
 
 const join = (text: Y.XmlText, isWanted: (item: Y.Item) => boolean): string =>
-  [...itemsOf(text)].filter(isWanted).map(textOf).join('')
+  [...itemsOf(text)].filter(isWanted).map(itemText).join('')
 
 /** Needs the content of deleted items, which Yjs collects at the end of the transaction. */
 function droppedBy(transaction: Y.Transaction): Dropped {
@@ -42,7 +42,7 @@ function droppedBy(transaction: Y.Transaction): Dropped {
     if (text._item?.deleted === true) dropped.blocks.add(join(text, isDeleted))
     // Of equal neighbours, such as the zeros of a figure, the repair may drop an old one.
     const runs = [...itemsOf(text)]
-      .map((item) => (isDeleted(item) ? textOf(item) : item.deleted ? '' : '\n'))
+      .map((item) => (isDeleted(item) ? itemText(item) : item.deleted ? '' : '\n'))
       .join('')
       .split('\n')
       .filter((run) => run !== '' && brought.includes(run))
@@ -52,12 +52,12 @@ function droppedBy(transaction: Y.Transaction): Dropped {
 }
 
 /** The characters that a step inserted and that still stand, by text. */
-function typedBy(doc: Y.Doc, { insertions, deletions }: Step): Map<Y.XmlText, string> {
+function typedBy(doc: Y.Doc, { insertions, deletions }: UndoStep): Map<Y.XmlText, string> {
   const typed = new Map<Y.XmlText, string>()
-  for (const id of idsOf(insertions, deletions)) {
-    const item = structAt(doc, id)
+  for (const id of idsExcept(insertions, deletions)) {
+    const item = structContaining(doc, id)
     if (!(item instanceof Y.Item) || item.deleted || !(item.parent instanceof Y.XmlText)) continue
-    const character = textOf(item).charAt(id.clock - item.id.clock)
+    const character = itemText(item).charAt(id.clock - item.id.clock)
     if (character !== '') typed.set(item.parent, (typed.get(item.parent) ?? '') + character)
   }
   return typed
@@ -72,7 +72,7 @@ const isSameGap = (a: Y.Item, b: Y.Item): boolean =>
  * Whether a colleague wrote the step's words into the same gap without having seen them, whichever copy the repair keeps.
  * The repair itself has seen them, so its items have other neighbours.
  */
-function hasTwin({ changed, beforeState }: Y.Transaction, { insertions }: Step): boolean {
+function hasTwin({ changed, beforeState }: Y.Transaction, { insertions }: UndoStep): boolean {
   const isNew = ({ id }: Y.Item): boolean => id.clock >= (beforeState.get(id.client) ?? 0)
   const isOwn = ({ id }: Y.Item): boolean => Y.isDeleted(insertions, id)
   return [...changed.keys()].some((text) => {
@@ -92,18 +92,18 @@ function hasTwin({ changed, beforeState }: Y.Transaction, { insertions }: Step):
 }
 
 /** Two different fields of one row share their brackets, and the undo of a table edit keeps those. */
-const isChange = (step: Step, run: string): boolean => !textSteps.has(step) || bare(run) !== ''
+const isChange = (step: UndoStep, run: string): boolean => !textSteps.has(step) || bare(run) !== ''
 
 /** Those of the steps that a colleague's transaction repeats, wholly or in part. Call it in `afterTransaction`. */
-export function repeatedSteps(transaction: Y.Transaction, steps: readonly Step[]): Step[] {
+export function repeatedSteps(transaction: Y.Transaction, steps: readonly UndoStep[]): UndoStep[] {
   if (steps.length === 0) return []
   const isDeletedByThem = transaction.meta.get(DELETED_BY_THEM) as DeletionTest | undefined
   const { runs, blocks, attributes } = droppedBy(transaction)
-  const repeatsDeletion = ({ insertions, deletions }: Step): boolean =>
-    isDeletedByThem !== undefined && [...idsOf(deletions, insertions)].some(isDeletedByThem)
-  const repeatsAttribute = ({ insertions }: Step): boolean =>
+  const repeatsDeletion = ({ insertions, deletions }: UndoStep): boolean =>
+    isDeletedByThem !== undefined && [...idsExcept(deletions, insertions)].some(isDeletedByThem)
+  const repeatsAttribute = ({ insertions }: UndoStep): boolean =>
     attributes.some(({ id }) => Y.isDeleted(insertions, id))
-  const repeatsText = (step: Step): boolean =>
+  const repeatsText = (step: UndoStep): boolean =>
     runs.size > 0 &&
     [...typedBy(transaction.doc, step)].some(
       ([text, typed]) =>

@@ -1,8 +1,8 @@
 /** Makes undo and redo take whole fields out of a bracket that a colleague has also written in. */
 import * as Y from 'yjs'
 import { type Tail, tailsIn } from '#shared/plan/fields/fields.ts'
-import { idsOf, itemsOf, latestCopy } from './items.ts'
-import { type Character, type Step, UndoPreview } from './undoPreview.ts'
+import { idsExcept, itemsOf, latestCopy } from './items.ts'
+import { type PreviewCharacter, type UndoStep, UndoPreview } from './undoPreview.ts'
 
 type Range = { from: number; to: number }
 /** A field or other words, between a bracket's separators. `value` is where its label ends. */
@@ -39,7 +39,12 @@ function runsIn({ from, to }: Range, test: (at: number) => boolean): Range[] {
  * Decides field by field, because the characters' authors are no guide: the first field's author wrote the brackets,
  * the second's wrote the separator, and two labels that begin alike share those letters.
  */
-function repairOf(text: string, present: readonly Character[], tail: Tail, client: number): Repair | null {
+function repairOf(
+  text: string,
+  present: readonly PreviewCharacter[],
+  tail: Tail,
+  client: number,
+): Repair | null {
   const isKept = (at: number): boolean => present[at]?.fate === 'kept'
   const parts = partsOf(text, tail)
   const losesLabel = ({ from, value }: Part): boolean => value > from && !isKept(value - 1)
@@ -66,7 +71,7 @@ function repairOf(text: string, present: readonly Character[], tail: Tail, clien
   }
 }
 
-function repairsOf(characters: readonly Character[], client: number): Repair[] {
+function repairsOf(characters: readonly PreviewCharacter[], client: number): Repair[] {
   const present = characters.filter(({ fate }) => fate !== 'restored')
   const text = present.map(({ value }) => value).join('')
   // Words that return into a bracket bring their own punctuation.
@@ -95,8 +100,8 @@ function itemsIn(transaction: Y.Transaction, text: Y.XmlText, { from, to }: Rang
 }
 
 /** Of words that were deleted and restored, Yjs removes only the copy's first piece, unless the original is split alike. */
-function splitLikeCopies(transaction: Y.Transaction, { insertions, deletions }: Step): void {
-  for (const id of idsOf(insertions, deletions)) {
+function splitLikeCopies(transaction: Y.Transaction, { insertions, deletions }: UndoStep): void {
+  for (const id of idsExcept(insertions, deletions)) {
     const copy = latestCopy(transaction.doc, id)
     if (copy.id !== id && copy.id.clock === copy.struct.id.clock) Y.getItemCleanStart(transaction, id)
   }
@@ -106,7 +111,7 @@ function splitLikeCopies(transaction: Y.Transaction, { insertions, deletions }: 
  * Call it at the start of the step's own transaction, so that the opposite step reverses it too. Deletes the
  * punctuation that would be left over, and returns the items that the step must leave.
  */
-export function repairTails(transaction: Y.Transaction, step: Step): Y.Item[] {
+export function repairTails(transaction: Y.Transaction, step: UndoStep): Y.Item[] {
   const { doc } = transaction
   const preview = new UndoPreview(doc, step)
   const kept: Y.Item[] = []

@@ -4,7 +4,7 @@ import { useLocation } from 'wouter'
 import { colourOf } from '#shared/wire/personColour.ts'
 import { serverApi } from '#shared/wire/routes/server.ts'
 import { call } from '../../api/call.ts'
-import { accountsOf, homeOf } from '../../sync/account/accounts.ts'
+import { signedInAccounts, homeOf } from '../../sync/account/accounts.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { LANGUAGES, setLanguage, useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -43,7 +43,7 @@ function CommitteeSwitcher() {
   const words = useMessages(personWords)
   return (
     <MenuGroup label={words.switchCommittee}>
-      {accountsOf(me).map(({ committee: { id, name } }) => (
+      {signedInAccounts(me).map(({ committee: { id, name } }) => (
         <MenuLink key={id} href={homeOf(id)} aria-current={id === me.committee.id}>
           {name}
           {id === me.committee.id && <Check size={18} aria-hidden />}

@@ -1,14 +1,14 @@
 import { useEffect, useState } from 'react'
 import type { UserId } from '#shared/plan/ids.ts'
 import type { Role } from '#shared/record/roles.ts'
-import { accountsOf } from '../../sync/account/accounts.ts'
+import { signedInAccounts } from '../../sync/account/accounts.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { announceSignOut, clearStores } from './afterSignOut.ts'
 import { personWords } from './messages.ts'
 import { syncWords } from '../../i18n/sync.ts'
 import { unsentWork } from '../../sync/holdings/holdings.ts'
-import { countUnsynced, hasWork, heldBack, sumWork, type Work } from '../../sync/holdings/work.ts'
+import { countUnsynced, hasWork, heldBack, sumWork, type UnsentCounts } from '../../sync/holdings/work.ts'
 import { signOut } from '../../sync/plans/signOut.ts'
 import { savedMe } from '../../sync/storage/deviceIndex.ts'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
@@ -21,9 +21,12 @@ type SignOutDialogProps = {
 }
 
 /** Unsent work in each committee that this browser is signed in to. */
-async function countPerCommittee(id: UserId): Promise<Work[][]> {
+async function countPerCommittee(id: UserId): Promise<UnsentCounts[][]> {
   const me = await savedMe()
-  const users = new Set([id, ...(me?.others === undefined ? [] : accountsOf(me).map(({ user }) => user.id))])
+  const users = new Set([
+    id,
+    ...(me?.others === undefined ? [] : signedInAccounts(me).map(({ user }) => user.id)),
+  ])
   return Promise.all([...users].map(async (user) => (await unsentWork([user])).map(({ work }) => work)))
 }
 
@@ -33,7 +36,7 @@ export function SignOutDialog({ who: { id, role }, onSignedOut, onClose }: SignO
   const sync = useMessages(syncWords)
   const held = useMessages(workWords)
   const person = useMessages(personWords)
-  const [counts, setCounts] = useState<Work[][] | null>(null)
+  const [counts, setCounts] = useState<UnsentCounts[][] | null>(null)
   useEffect(() => {
     countPerCommittee(id).then(setCounts, (cause: unknown) => {
       // A browser that stores nothing has nothing to count.

@@ -1,11 +1,11 @@
 import { explainResult } from '#shared/record/adoption/explain.ts'
-import { type Result, type Rule, votesCast } from '#shared/record/adoption/rule.ts'
+import { type VoteResult, type VotingRule, votesCast } from '#shared/record/adoption/rule.ts'
 import { ballotWords } from './messages/ballot.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import './adoption.css'
 
-type Props = { rule: Rule; result: Result }
+type Props = { rule: VotingRule; result: VoteResult }
 
 export function Arithmetic({ rule, result }: Props) {
   return explainResult(rule, result, useLanguage()).map((line) => <p key={line}>{line}</p>)
@@ -21,7 +21,7 @@ export function Forecast({ rule, result }: Props) {
 }
 
 /** What confirming this count will do. It belongs beside the button, where it cannot scroll out of view. */
-export function Consequence({ rule, result }: { rule: Rule; result: Result | null | undefined }) {
+export function Consequence({ rule, result }: { rule: VotingRule; result: VoteResult | null | undefined }) {
   const words = useMessages(ballotWords)
   if (!result) return null
   const passes =

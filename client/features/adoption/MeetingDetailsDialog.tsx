@@ -3,7 +3,7 @@ import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { MAX_VOTERS } from '#shared/record/adoption/rule.ts'
 import { plannedMeetingDates } from '#shared/record/dates.ts'
 import { meetingOf } from '#shared/record/meeting.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { today } from '../../lib/dates.ts'
@@ -12,13 +12,13 @@ import { FormDialog } from '../../ui/Dialog.tsx'
 import { NumberField } from '../../ui/Field.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
 import {
-  type Changes,
+  type DetailChanges,
   dateFaultOf,
   plannedDetails,
   rememberDetails,
   wordsOfDetails,
 } from './details/changes.ts'
-import { BodyField, MeetingDateField, NameField, PaperFields, QuorumField } from './details/fields.tsx'
+import { BodyField, MeetingDateField, MeetingNameField, PaperFields, QuorumField } from './details/fields.tsx'
 import { useEarlierMeeting } from './details/useEarlierMeeting.ts'
 import { usePaperLang } from './details/usePaperLang.ts'
 import { detailWords } from './messages/details.ts'
@@ -33,7 +33,7 @@ export default function MeetingDetailsDialog({ session, onClose }: PlanProps & {
   const common = useMessages(commonWords)
   const { counts } = useMessages(voteFormWords)
   const state = useSyncExternalStore(journal.state.subscribe, journal.state.get)
-  const kept = useDraft<Changes>(journal, {
+  const kept = useDraft<DetailChanges>(journal, {
     name: 'meeting details',
     label: words.title,
     initial: {},
@@ -47,12 +47,12 @@ export default function MeetingDetailsDialog({ session, onClose }: PlanProps & {
   const lang = usePaperLang()
   const props = {
     details: { ...(round === null ? plannedDetails(state, earlier, lang) : meetingOf(state)), ...edits },
-    onChange: (changes: Changes) => kept.set({ ...edits, ...changes }),
+    onChange: (changes: DetailChanges) => kept.set({ ...edits, ...changes }),
   }
   const run = async (): Promise<void> => {
     const wanted = round === null ? props.details : edits
     const fault = dateFaultOf(journal, wanted)
-    if (fault !== null) throw new ApiError(fault)
+    if (fault !== null) throw new ResponseError(fault)
     rememberDetails(journal, wanted)
     close()
   }
@@ -61,7 +61,7 @@ export default function MeetingDetailsDialog({ session, onClose }: PlanProps & {
       <div className="compact meeting-fields">
         <p className="soft">{round === null ? words.typedOnce : words.fixed}</p>
         {round === null && <BodyField {...props} />}
-        <NameField {...props} disabled={round !== null} />
+        <MeetingNameField {...props} disabled={round !== null} />
         <div className="columns meeting-pairs">
           <MeetingDateField {...props} disabled={Boolean(round?.end ?? round?.tally)} />
           <NumberField

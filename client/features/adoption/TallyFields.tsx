@@ -1,6 +1,6 @@
 import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
 import type { MeetingDetails } from '#shared/record/adoption/events.ts'
-import { MAX_VOTERS, type Rule } from '#shared/record/adoption/rule.ts'
+import { MAX_VOTERS, type VotingRule } from '#shared/record/adoption/rule.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { refusals } from '../../i18n/refusals.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -13,7 +13,7 @@ import { isConsistent, previewResult, type TallyDraft, tallyOfDraft, unanimous }
 type DraftProps = { draft: TallyDraft; onChange: (draft: TallyDraft) => void }
 type Props = DraftProps & {
   meeting: MeetingDetails
-  rule: Rule
+  rule: VotingRule
   eligible: number
   /** Absent once the round has fixed the number. */
   onEligible?: (eligible: number) => void

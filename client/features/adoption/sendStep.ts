@@ -1,11 +1,11 @@
-import { codeOf } from '#shared/plan/validation/refusals.ts'
+import { refusalCodeOf } from '#shared/plan/validation/refusals.ts'
 import { decideAdoption } from '#shared/record/adoption/decide.ts'
 import { AdoptionEvent, opensRound } from '#shared/record/adoption/events.ts'
 import type { PlanEventBody } from '#shared/record/events.ts'
 import { meetingDateFault } from '#shared/record/meetingDates.ts'
 import type { Me } from '#shared/wire/api.ts'
 import { exceededLimit } from '#shared/wire/exceededLimit.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { waitUntil } from '../../lib/waitUntil.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { isOutdated } from '../../sync/session/outdated.ts'
@@ -23,14 +23,14 @@ const subjectOf = (body: PlanEventBody): string =>
 export async function sendStep(me: Me, session: PlanSession, event: AdoptionEvent): Promise<void> {
   const { journal, facts } = session
   const { data: body, error } = AdoptionEvent.safeParse(event)
-  if (body === undefined) throw new ApiError('malformed', undefined, exceededLimit(error.issues))
+  if (body === undefined) throw new ResponseError('malformed', undefined, exceededLimit(error.issues))
   const state = journal.state.get()
   const invalid =
     decideAdoption(state.rounds, { user: me.user.id, role: me.role, at: null }, body) ??
     meetingDateFault(state, body, Date.now())
-  if (invalid !== null) throw new ApiError(codeOf(invalid))
+  if (invalid !== null) throw new ResponseError(refusalCodeOf(invalid))
   // A newer server may read the same text differently, and would answer that it has changed.
-  if (opensRound(body) && isOutdated(session.access.get())) throw new ApiError('old-schema')
+  if (opensRound(body) && isOutdated(session.access.get())) throw new ResponseError('old-schema')
 
   const superseded = journal.waiting
     .get()
@@ -45,7 +45,7 @@ export async function sendStep(me: Me, session: PlanSession, event: AdoptionEven
   const code = refusal()
   if (code) {
     journal.drop(id)
-    throw new ApiError(code)
+    throw new ResponseError(code)
   }
   for (const old of superseded) journal.drop(old.id)
 }

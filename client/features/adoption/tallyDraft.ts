@@ -1,5 +1,5 @@
 import type { MeetingDetails, Tally } from '#shared/record/adoption/events.ts'
-import { addsUp, evaluate, type Result, Rule } from '#shared/record/adoption/rule.ts'
+import { isCountConsistent, evaluate, type VoteResult, VotingRule } from '#shared/record/adoption/rule.ts'
 import { joinWords } from '../../lib/joinWords.ts'
 
 /** A count being typed. It gives no result until those present and the yes votes are entered, and it adds up. */
@@ -69,14 +69,14 @@ export function isConsistent(eligible: number, { present, yes, no, abstain, inva
   return (
     Object.values(count).every((number) => Number.isInteger(number) && number >= 0) &&
     eligible > 0 &&
-    addsUp(count)
+    isCountConsistent(count)
   )
 }
 
 /** Null while the rule is invalid or lacks its quorum, or the numbers do not add up. */
-export function previewResult(rule: Rule, eligible: number, tally: Tally): Result | null {
+export function previewResult(rule: VotingRule, eligible: number, tally: Tally): VoteResult | null {
   const { present, yes, no, abstain, invalid } = tally
-  const isComplete = Rule.safeParse(rule).success && rule.attendance.people !== null
+  const isComplete = VotingRule.safeParse(rule).success && rule.attendance.people !== null
   return isComplete && isConsistent(eligible, tally)
     ? evaluate(rule, { eligible, present, yes, no, abstain, invalid })
     : null

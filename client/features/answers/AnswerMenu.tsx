@@ -4,14 +4,14 @@ import { Menu, MenuItem } from '../../ui/Menu.tsx'
 import type { Unanswered } from './giveAnswer.ts'
 import { answerWords } from './messages.ts'
 
-export type Placement = {
+export type MenuPlacement = {
   anchor: HTMLElement
   /** What takes the focus afterwards; false leaves it alone. The default is `anchor`. */
   finalFocus?: (() => HTMLElement | false) | undefined
   onClose: () => void
 }
 
-type Props = Placement & {
+type Props = MenuPlacement & {
   label: string
   /** Shown in place of the items. */
   unanswered: Unanswered | null

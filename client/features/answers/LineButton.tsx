@@ -6,7 +6,7 @@ import { usePlanSelector } from '../../editor/readings/planStore.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ariaKeys, keysLabel } from '../../lib/shortcuts.ts'
-import { lineSubject, stateOf } from './lines.ts'
+import { lineSubject, lineAnswerOf } from './lines.ts'
 import { answerWords } from './messages.ts'
 
 /** Icons that other tools have, because a new one would load with the editor. */
@@ -18,7 +18,7 @@ export function LineButton({ editor, block }: { editor: Editor; block: BlockId }
   const { noted } = useMessages(commonWords)
   const state = usePlanSelector(editor, (typed) => {
     const subject = lineSubject(typed, block)
-    return subject.lines.length === 0 ? null : (stateOf(typed, subject) ?? 'mixed')
+    return subject.lines.length === 0 ? null : (lineAnswerOf(typed, subject) ?? 'mixed')
   })
   if (state === null) return null
   const [Icon, label] = [ICONS[state], words.readAs(words.lines[state])]

@@ -5,7 +5,7 @@ import { sectionSums } from '#shared/writing/costs/sectionSums.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { MenuItem, MenuSeparator } from '../../ui/Menu.tsx'
-import { AnswerMenu, type Placement } from './AnswerMenu.tsx'
+import { AnswerMenu, type MenuPlacement } from './AnswerMenu.tsx'
 import { giveAnswer, type Unanswered } from './giveAnswer.ts'
 import { LineItems, SumItems } from './LineItems.tsx'
 import {
@@ -13,8 +13,8 @@ import {
   lineOperations,
   offersCost,
   sectionSubject,
-  stateOf,
-  type Subject,
+  lineAnswerOf,
+  type AnswerSubject,
   sumsInLine,
 } from './lines.ts'
 import { answerWords } from './messages.ts'
@@ -22,11 +22,11 @@ import { SectionSumsDialog } from './SectionSumsDialog.tsx'
 import { SumMenu } from './SumMenu.tsx'
 import { figureIn, showSum } from './sums.ts'
 
-type Props = Placement & {
+type Props = MenuPlacement & {
   editor: Editor
   /** The text in which she chose the `subject`. */
   typed: TypedPlanState
-  subject: Subject
+  subject: AnswerSubject
   /** Called before `onClose`, once an answer is written. */
   onAnswered: () => void
 }
@@ -48,16 +48,16 @@ export function LineMenu({ editor, typed, subject, onAnswered, ...placement }: P
   if (step === 'section' && heading)
     return <SectionSumsDialog {...placement} {...{ editor, typed, heading }} onAnswered={finish} />
 
-  const answer = (own: Subject, as: LineAnswer): void => {
+  const answer = (own: AnswerSubject, as: LineAnswer): void => {
     const blocks = own.lines.map(({ name }) => name.block)
     const refusal = giveAnswer(editor, typed, blocks, lineOperations(typed, own, as))
     if (refusal === null) finish()
     else setUnanswered(refusal)
   }
-  const items = (own: Subject): ReactNode => (
+  const items = (own: AnswerSubject): ReactNode => (
     <LineItems
       label={own.scope === 'lines' ? words.theseLines(own.lines.length) : words.scopes[own.scope]}
-      state={stateOf(typed, own)}
+      state={lineAnswerOf(typed, own)}
       offersCost={offersCost(typed, own)}
       onAnswer={(as) => answer(own, as)}
     />

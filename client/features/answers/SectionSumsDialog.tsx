@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { type ReactNode, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import { sumsOf } from '#shared/reading/reader/sums.ts'
+import { sumsByCurrency } from '#shared/reading/reader/sums.ts'
 import { type SectionSums, sectionSums } from '#shared/writing/costs/sectionSums.ts'
 import { typedPlanOf, type TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -12,20 +12,25 @@ import { Dialog } from '../../ui/Dialog.tsx'
 import { Checkbox } from '../../ui/Field.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { sumText } from '../fieldEditor/readingText.ts'
-import type { Placement } from './AnswerMenu.tsx'
-import { giveAnswer, lineOf, textOf, type Unanswered } from './giveAnswer.ts'
+import type { MenuPlacement } from './AnswerMenu.tsx'
+import { giveAnswer, blocksOfLine, textOfBlockId, type Unanswered } from './giveAnswer.ts'
 import { answerWords } from './messages.ts'
 import { findSum } from './sums.ts'
 import './answers.css'
 
-type Props = Placement & { editor: Editor; typed: TypedPlanState; heading: BlockId; onAnswered: () => void }
+type Props = MenuPlacement & {
+  editor: Editor
+  typed: TypedPlanState
+  heading: BlockId
+  onAnswered: () => void
+}
 
 /** The characters that are shown on each side of a sum. */
 const CONTEXT = 40
 
 /** A sum among the words of its line or row. */
 function SumWords({ typed, sum }: { typed: TypedPlanState; sum: Sum }): ReactNode {
-  const line = lineOf(typed, sum.block).filter(({ text }) => text !== '')
+  const line = blocksOfLine(typed, sum.block).filter(({ text }) => text !== '')
   const own = line.findIndex(({ id }) => id === sum.block)
   const text = line.map((block) => block.text).join(' | ')
   const start = line.slice(0, own).reduce((at, block) => at + block.text.length + ' | '.length, sum.start)
@@ -61,7 +66,7 @@ export function SectionSumsDialog({ editor, heading, onAnswered, ...props }: Pro
   const counted = sums.flatMap(({ sum, isTicked }) => (isTicked ? sum : []))
   const amounts = counted.map(({ amount }) => amount)
   // What a rate comes to depends on its row.
-  const total = amounts.some(({ per }) => per !== undefined) ? '' : list(sumsOf(amounts).map(sumText))
+  const total = amounts.some(({ per }) => per !== undefined) ? '' : list(sumsByCurrency(amounts).map(sumText))
 
   const answer = (): void => {
     const now = typedPlanOf(editor.state) ?? typed
@@ -78,7 +83,7 @@ export function SectionSumsDialog({ editor, heading, onAnswered, ...props }: Pro
   return (
     <Dialog
       className="section-sums"
-      title={words.sectionTitle(textOf(typed, heading))}
+      title={words.sectionTitle(textOfBlockId(typed, heading))}
       description={words.sectionHint}
       action={
         <Button variant="primary" disabled={sums.length === 0} onClick={answer}>

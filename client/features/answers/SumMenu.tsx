@@ -6,14 +6,14 @@ import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { MenuItem, MenuRadioGroup, MenuSeparator } from '../../ui/Menu.tsx'
 import { sumText } from '../fieldEditor/readingText.ts'
-import { AnswerMenu, type Placement } from './AnswerMenu.tsx'
+import { AnswerMenu, type MenuPlacement } from './AnswerMenu.tsx'
 import { giveAnswer, type Unanswered } from './giveAnswer.ts'
 import { answerWords } from './messages.ts'
 import { SectionSumsDialog } from './SectionSumsDialog.tsx'
-import { answersTo, findSum, type SumAnswer, sumOperation } from './sums.ts'
+import { sumAnswersFor, findSum, type SumAnswer, sumOperation } from './sums.ts'
 import { TypedSumForm } from './TypedSumForm.tsx'
 
-type Props = Placement & {
+type Props = MenuPlacement & {
   editor: Editor
   /** A sum of the typed plan, or a figure that the reader took for none. */
   sum: Sum
@@ -69,7 +69,7 @@ export function SumMenu({ editor, sum, onAnswered, ...placement }: Props): React
       {shown.form !== 'whole' && <MenuItem onClick={() => setStep('total')}>{words.enterTotal}</MenuItem>}
       <MenuRadioGroup
         label={words.sumIs}
-        options={answersTo(shown).map((value) => ({ value, label: labelOf(value) }))}
+        options={sumAnswersFor(shown).map((value) => ({ value, label: labelOf(value) }))}
         value={shown.state === 'undecided' ? null : shown.state}
         onChange={(as) => as && answer(as)}
       />

@@ -1,8 +1,8 @@
 import { parseMoney } from '#shared/reading/reader/values.ts'
-import type { Refusal } from '#shared/writing/operations.ts'
+import type { OperationRefusal } from '#shared/writing/operations.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { sumText } from '../fieldEditor/readingText.ts'
-import type { Obstacle } from '../fieldEditor/saveFields.ts'
+import type { SaveObstacle } from '../fieldEditor/saveFields.ts'
 import { typedSumWords } from './messages.ts'
 
 type SumReadingProps = {
@@ -10,7 +10,7 @@ type SumReadingProps = {
   words: string
   /** The currency of a bare figure. */
   unit: string | undefined
-  obstacle: Obstacle | null
+  obstacle: SaveObstacle | null
 }
 
 /** What the typed words of a cost or of the total budget come to, or why they were refused. */
@@ -24,7 +24,7 @@ export function SumReading({ id, words, unit, obstacle }: SumReadingProps) {
       </p>
     )
   const { needsWhat, needsAmount, gone, notSuggestible } = say
-  const reasons: Partial<Record<Refusal, string>> = { needsWhat, needsAmount, gone, notSuggestible }
+  const reasons: Partial<Record<OperationRefusal, string>> = { needsWhat, needsAmount, gone, notSuggestible }
   return (
     <p id={id} className="hint text-bad" role="alert">
       {obstacle.reason === 'conflict'

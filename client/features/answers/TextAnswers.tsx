@@ -10,7 +10,7 @@ import { Toast, useToast } from '../../ui/Toast.tsx'
 import { FieldTools } from '../fieldEditor/FieldTools.tsx'
 import { LineButton } from './LineButton.tsx'
 import { LineMenu } from './LineMenu.tsx'
-import { lineSubject, selectionSubject, type Subject } from './lines.ts'
+import { lineSubject, selectionSubject, type AnswerSubject } from './lines.ts'
 import { answerWords } from './messages.ts'
 import { SumMenu } from './SumMenu.tsx'
 import { type ShownSum, showSum } from './sums.ts'
@@ -25,7 +25,7 @@ declare module '@tiptap/core' {
 
 /** `place` is on the sheet. The words' own elements are no anchor, because an edit redraws them. */
 type Request = { place: CSSProperties } & (
-  | { typed: TypedPlanState; subject: Subject }
+  | { typed: TypedPlanState; subject: AnswerSubject }
   | { shown: ShownSum; isOpen: boolean }
 )
 type Box = Pick<DOMRect, 'top' | 'bottom' | 'left' | 'right'>

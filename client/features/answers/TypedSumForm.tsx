@@ -5,12 +5,12 @@ import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Popover } from '../../ui/Popover.tsx'
-import type { Placement } from './AnswerMenu.tsx'
+import type { MenuPlacement } from './AnswerMenu.tsx'
 import { answerWords } from './messages.ts'
 import { SumReading } from './SumReading.tsx'
 import './answers.css'
 
-type Props = Placement & {
+type Props = MenuPlacement & {
   typed: TypedPlanState
   sum: Sum
   onCount: (total: string) => void

@@ -19,14 +19,14 @@ const linesIn = memoizeWeak((blocks: readonly Block[]) => {
 })
 
 /** The blocks of a block's line: itself, or the cells of its row. */
-export const lineOf = ({ blocks }: TypedPlanState, block: BlockId): readonly Block[] =>
+export const blocksOfLine = ({ blocks }: TypedPlanState, block: BlockId): readonly Block[] =>
   linesIn(blocks).get(block) ?? []
 
-export const textOf = (typed: TypedPlanState, block: BlockId): string =>
-  lineOf(typed, block).find(({ id }) => id === block)?.text ?? ''
+export const textOfBlockId = (typed: TypedPlanState, block: BlockId): string =>
+  blocksOfLine(typed, block).find(({ id }) => id === block)?.text ?? ''
 
 const wordsOfLine = (typed: TypedPlanState, block: BlockId): string =>
-  JSON.stringify(lineOf(typed, block).map(({ text }) => text))
+  JSON.stringify(blocksOfLine(typed, block).map(({ text }) => text))
 
 /** Writes the operations as one undo step, unless the lines of these `blocks` have changed since she was `shown` them. */
 export function giveAnswer(

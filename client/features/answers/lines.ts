@@ -7,30 +7,33 @@ import { kindOf, overlap, quoteSpan, type Reading } from '#shared/reading/reader
 import { monthHeadingOf } from '#shared/reading/reader/values.ts'
 import { signatureLines } from '#shared/reading/render/signatures.ts'
 import { type PlacedSum, sumsAt } from '#shared/writing/costs/sums.ts'
-import type { Operation, Passage, RowRef } from '#shared/writing/operations.ts'
+import type { Operation, BlockSpan, RowRef } from '#shared/writing/operations.ts'
 import { write } from '#shared/writing/write.ts'
-import { readingsIn, refOf } from '../../editor/readings/entryRefs.ts'
+import { readingsIn, entryRefOf } from '../../editor/readings/entryRefs.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { newBlockId } from '../../editor/schema/ids.ts'
-import { lineOf, textOf } from './giveAnswer.ts'
+import { blocksOfLine, textOfBlockId } from './giveAnswer.ts'
 import { showSum } from './sums.ts'
 
 export type LineAnswer = RowRef['kind'] | 'plain'
 
-export type Line = {
+export type AnswerLine = {
   /** Some words, a whole block, or the cells of a row. */
-  passages: readonly Passage[]
+  passages: readonly BlockSpan[]
   /** The one that names its goal or task. */
-  name: Passage
+  name: BlockSpan
   /** It belongs to other lines: a heading, a month, a table's header, or a line of labelled fields. */
   isFrame: boolean
 }
 
-export type Subject = { scope: 'words' | 'line' | 'row' | 'lines' | 'section'; lines: readonly Line[] }
+export type AnswerSubject = {
+  scope: 'words' | 'line' | 'row' | 'lines' | 'section'
+  lines: readonly AnswerLine[]
+}
 
 const hasWords = ({ text }: Block): boolean => /[\p{L}\p{N}]/u.test(text)
 const letters = ({ text }: Block): number => text.replace(/\P{L}/gu, '').length
-const wholeOf = ({ id, text }: Block): Passage => ({ block: id, start: 0, end: text.length })
+const wholeOf = ({ id, text }: Block): BlockSpan => ({ block: id, start: 0, end: text.length })
 
 const entryCells = memoizeWeak(
   ({ text }: TypedPlanState): ReadonlySet<BlockId> =>
@@ -50,8 +53,8 @@ function nameCell(typed: TypedPlanState, cells: readonly Block[], cursor?: Block
 }
 
 /** Empty for a line without words. */
-function wholeLine(typed: TypedPlanState, block: BlockId): Line[] {
-  const blocks = lineOf(typed, block).filter(hasWords)
+function wholeLine(typed: TypedPlanState, block: BlockId): AnswerLine[] {
+  const blocks = blocksOfLine(typed, block).filter(hasWords)
   const name = blocks.length > 1 ? nameCell(typed, blocks, block) : blocks[0]
   if (name === undefined) return []
   const isFrame =
@@ -62,22 +65,22 @@ function wholeLine(typed: TypedPlanState, block: BlockId): Line[] {
   return [{ passages: blocks.map(wholeOf), name: wholeOf(name), isFrame }]
 }
 
-function wholeLines(typed: TypedPlanState, blocks: readonly BlockId[]): Line[] {
-  const lines = Map.groupBy(blocks, (block) => lineOf(typed, block))
+function wholeLines(typed: TypedPlanState, blocks: readonly BlockId[]): AnswerLine[] {
+  const lines = Map.groupBy(blocks, (block) => blocksOfLine(typed, block))
   return [...lines.values()].flatMap(([first]) => (first ? wholeLine(typed, first) : []))
 }
 
-export function lineSubject(typed: TypedPlanState, block: BlockId): Subject {
-  return { scope: lineOf(typed, block)[0]?.cell ? 'row' : 'line', lines: wholeLine(typed, block) }
+export function lineSubject(typed: TypedPlanState, block: BlockId): AnswerSubject {
+  return { scope: blocksOfLine(typed, block)[0]?.cell ? 'row' : 'line', lines: wholeLine(typed, block) }
 }
 
 /** A selection that reaches into several blocks means their whole lines. */
-export function selectionSubject(typed: TypedPlanState, passages: readonly Passage[]): Subject {
+export function selectionSubject(typed: TypedPlanState, passages: readonly BlockSpan[]): AnswerSubject {
   const blocks = [...new Set(passages.map(({ block }) => block))]
   const [first] = passages
   if (first && blocks.length === 1) {
-    const isWhole = first.end - first.start >= textOf(typed, first.block).trim().length
-    if (isWhole && lineOf(typed, first.block).length === 1) return lineSubject(typed, first.block)
+    const isWhole = first.end - first.start >= textOfBlockId(typed, first.block).trim().length
+    if (isWhole && blocksOfLine(typed, first.block).length === 1) return lineSubject(typed, first.block)
     return { scope: 'words', lines: passages.map((name) => ({ passages: [name], name, isFrame: false })) }
   }
   const lines = wholeLines(typed, blocks)
@@ -87,7 +90,7 @@ export function selectionSubject(typed: TypedPlanState, passages: readonly Passa
 const signatureOf = memoizeWeak(signatureLines)
 
 /** A heading with all that stands under it but the signature. Null for any other block, and for a heading alone. */
-export function sectionSubject(typed: TypedPlanState, heading: BlockId): Subject | null {
+export function sectionSubject(typed: TypedPlanState, heading: BlockId): AnswerSubject | null {
   const at = typed.blocks.findIndex(({ id }) => id === heading)
   const level = typed.blocks[at]?.level
   if (!level) return null
@@ -100,26 +103,26 @@ export function sectionSubject(typed: TypedPlanState, heading: BlockId): Subject
   return lines.length > 1 ? { scope: 'section', lines } : null
 }
 
-const entriesIn = ({ plan }: TypedPlanState, { passages }: Line): Reading[] =>
+const entriesIn = ({ plan }: TypedPlanState, { passages }: AnswerLine): Reading[] =>
   passages.flatMap((words) => readingsIn(plan, words.block).filter((one) => overlap(quoteSpan(one), words)))
 
-export const sumsInLine = (typed: TypedPlanState, { passages }: Line): PlacedSum[] =>
+export const sumsInLine = (typed: TypedPlanState, { passages }: AnswerLine): PlacedSum[] =>
   passages.flatMap((words) => sumsAt(typed, words))
 
 /** The lines that become rows. Those that frame others do not, unless there are only those. */
-function bodyOf({ lines, scope }: Subject): readonly Line[] {
+function bodyOf({ lines, scope }: AnswerSubject): readonly AnswerLine[] {
   const body = lines.filter(({ isFrame }) => !isFrame)
   return body.length > 0 ? body : lines.slice(scope === 'section' ? 1 : 0)
 }
 
-function kindsOf(typed: TypedPlanState, line: Line): LineAnswer[] {
+function kindsOf(typed: TypedPlanState, line: AnswerLine): LineAnswer[] {
   const kinds: LineAnswer[] = entriesIn(typed, line).map(kindOf)
   if (kinds.length > 0) return kinds
   return sumsInLine(typed, line).some(({ role }) => role === 'cost') ? ['cost'] : ['plain']
 }
 
 /** Null if its rows are of several kinds. */
-export function stateOf(typed: TypedPlanState, subject: Subject): LineAnswer | null {
+export function lineAnswerOf(typed: TypedPlanState, subject: AnswerSubject): LineAnswer | null {
   const [kind = null, other] = new Set(bodyOf(subject).flatMap((line) => kindsOf(typed, line)))
   return other === undefined ? kind : null
 }
@@ -133,7 +136,7 @@ export function mayBeCost(typed: TypedPlanState, sums: readonly PlacedSum[]): bo
   )
 }
 
-export const offersCost = (typed: TypedPlanState, subject: Subject): boolean =>
+export const offersCost = (typed: TypedPlanState, subject: AnswerSubject): boolean =>
   bodyOf(subject).every((line) => mayBeCost(typed, sumsInLine(typed, line)))
 
 /** Whether the writer does these operations without changing a word. */
@@ -145,7 +148,7 @@ function keepsWords(typed: TypedPlanState, operations: readonly Operation[]): bo
 /** The rows that a whole line has change their kind and keep their titles. Any other words become one row. */
 function kindOperations(
   typed: TypedPlanState,
-  line: Line,
+  line: AnswerLine,
   kind: RowRef['kind'],
   isWhole: boolean,
 ): Operation[] {
@@ -153,7 +156,7 @@ function kindOperations(
   const others = entries.filter((one) =>
     kind === 'cost' ? entries.length === 1 || one.amount : isWhole && kindOf(one) !== kind,
   )
-  const refTo = (one: Reading): RowRef => refOf(one, readingsIn(typed.plan, one.block))
+  const refTo = (one: Reading): RowRef => entryRefOf(one, readingsIn(typed.plan, one.block))
   const drop = (one: Reading): Operation => ({ type: 'drop', entry: refTo(one) })
   const byRow = others.map((one): Operation => {
     // Words that gave both a goal and a task only lose one of them.
@@ -169,7 +172,11 @@ function kindOperations(
     : [...others.map(drop), { type: 'kind', of: line.name, kind }]
 }
 
-export function lineOperations(typed: TypedPlanState, subject: Subject, answer: LineAnswer): Operation[] {
+export function lineOperations(
+  typed: TypedPlanState,
+  subject: AnswerSubject,
+  answer: LineAnswer,
+): Operation[] {
   if (answer === 'plain')
     return subject.lines.flatMap(({ passages }) => passages.map((of): Operation => ({ type: 'plain', of })))
   const body = bodyOf(subject)

@@ -3,9 +3,9 @@ import type { Sum } from '#shared/plan/plan.ts'
 import { mayBeForeign } from '#shared/reading/reader/sums.ts'
 import { parseMoney } from '#shared/reading/reader/values.ts'
 import { budgetsIn, type PlacedSum, sumsOfBlock } from '#shared/writing/costs/sums.ts'
-import type { DecideSum, Operation, Passage, SumRef } from '#shared/writing/operations.ts'
+import type { DecideSum, Operation, BlockSpan, SumRef } from '#shared/writing/operations.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
-import { textOf } from './giveAnswer.ts'
+import { textOfBlockId } from './giveAnswer.ts'
 
 export type SumAnswer = DecideSum['as']
 
@@ -18,7 +18,8 @@ export type ShownSum = {
   isFigure: boolean
 }
 
-const isForeign = (typed: TypedPlanState, sum: Sum): boolean => mayBeForeign(textOf(typed, sum.block), sum)
+const isForeign = (typed: TypedPlanState, sum: Sum): boolean =>
+  mayBeForeign(textOfBlockId(typed, sum.block), sum)
 
 function formOf(typed: TypedPlanState, placed: PlacedSum): ShownSum['form'] {
   const { sum, shape } = placed
@@ -48,20 +49,20 @@ export function findSum(typed: TypedPlanState, sum: Sum): ShownSum | null {
   const isPart = sumsOfBlock(typed, sum.block).some(
     ({ words }) => words.start < sum.start + sum.quote.length && sum.start < words.end,
   )
-  if (isPart || !textOf(typed, sum.block).startsWith(sum.quote, sum.start)) return null
+  if (isPart || !textOfBlockId(typed, sum.block).startsWith(sum.quote, sum.start)) return null
   const form = sum.amount.per !== undefined || isForeign(typed, sum) ? 'partial' : 'whole'
   return { sum, state: 'leftOut', form, isFigure: true }
 }
 
 /** Selected words that are a figure, which the reader took for no sum. */
-export function figureIn(typed: TypedPlanState, { block, start, end }: Passage): ShownSum | null {
-  const words = textOf(typed, block).slice(start, end)
+export function figureIn(typed: TypedPlanState, { block, start, end }: BlockSpan): ShownSum | null {
+  const words = textOfBlockId(typed, block).slice(start, end)
   const quote = words.trim()
   const amount = parseMoney(quote, typed.text.conventions.currency)
   return amount && findSum(typed, { block, start: start + words.indexOf(quote), quote, title: '', amount })
 }
 
-export function answersTo({ form, isFigure, state }: ShownSum): SumAnswer[] {
+export function sumAnswersFor({ form, isFigure, state }: ShownSum): SumAnswer[] {
   if (form === 'partial')
     return state === 'undecided' || state === 'leftOut' ? ['leftOut'] : [state, 'leftOut']
   return isFigure ? ['cost', 'stated', 'leftOut'] : ['cost', 'stated', 'subtotal', 'leftOut']

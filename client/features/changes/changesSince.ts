@@ -2,7 +2,7 @@ import { toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 import type { FieldChange } from '#shared/documents/fieldChanges/compareFields.ts'
 import type { Block } from '#shared/plan/blocks/block.ts'
-import type { Change } from '#shared/plan/compare/difference.ts'
+import type { BlockDifference } from '#shared/plan/compare/difference.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
@@ -11,7 +11,7 @@ import { compareTexts } from '../history/compareTexts.ts'
 import { fieldChanges } from '../fieldChanges/fieldChanges.ts'
 import type { Visit } from './lastSeen.ts'
 
-export type BlockChange = { change: Change; fields: FieldChange[] }
+export type BlockChange = { change: BlockDifference; fields: FieldChange[] }
 
 /** A month's heading is stored on its first item, so it passes to another when that item moves. */
 const withoutHeading = (block: Block): Block => ({ ...block, monthHeading: null })

@@ -6,7 +6,7 @@ import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { createObservable } from '../../lib/observable.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import { commitEarly, Idb, resultOf } from '../../sync/storage/idb.ts'
+import { commitEarly, Idb, requestResult } from '../../sync/storage/idb.ts'
 import { visitStoreName } from '../../sync/storage/names.ts'
 
 /** The text as a user last had it on screen, with its Yjs state vector. */
@@ -80,7 +80,7 @@ export class LastSeen {
     document.addEventListener('visibilitychange', onVisibility, { signal })
     addEventListener('pagehide', () => saveIfVisible(true), { signal })
     db.run('readonly', STORE, (tx) =>
-      resultOf(tx.objectStore(STORE).get(KEY) as IDBRequest<Visit | undefined>),
+      requestResult(tx.objectStore(STORE).get(KEY) as IDBRequest<Visit | undefined>),
     )
       .then((stored) => {
         if (signal.aborted) return

@@ -3,7 +3,7 @@ import { useMemo, useRef, useSyncExternalStore } from 'react'
 import type { Finding } from '#shared/plan/check/check.ts'
 import type { BlockId, UserId } from '#shared/plan/ids.ts'
 import { listPlaces, placesToCheck } from '#shared/questions/placesToCheck.ts'
-import { amountWords } from '../../editor/readings/targetWords.ts'
+import { amountLabel } from '../../editor/readings/targetWords.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { conflictWords } from '../conflicts/messages/conflicts.ts'
 import { findingWords } from './messages.ts'
@@ -17,7 +17,7 @@ import { exactWords } from '../fieldEditor/readingText.ts'
 import { FindingRow } from './FindingRow.tsx'
 import { QuestionList } from './QuestionList.tsx'
 import { questionWords } from './questionMessages.ts'
-import { renumber } from './quickFixes.ts'
+import { renumberFindings } from './quickFixes.ts'
 import type { TableTarget } from './tableTarget.ts'
 import { Button } from '../../ui/Button.tsx'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
@@ -81,8 +81,8 @@ export function CheckPanel(props: CheckPanelProps) {
           onClick={() => onGoToTable({ kind: 'total' })}
         >
           {overspent(
-            amountWords(overspending.excess, exactWords()),
-            amountWords(overspending.stated, exactWords()),
+            amountLabel(overspending.excess, exactWords()),
+            amountLabel(overspending.stated, exactWords()),
           )}
         </button>
       )}
@@ -112,7 +112,7 @@ export function CheckPanel(props: CheckPanelProps) {
           {kind === 'number-differs' && writableEditor !== null && (
             <Button
               onClick={() => {
-                renumber(writableEditor, found)
+                renumberFindings(writableEditor, found)
                 onFixed()
               }}
             >

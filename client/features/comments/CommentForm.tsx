@@ -7,7 +7,7 @@ import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { keysLabel } from '../../lib/shortcuts.ts'
 import type { Journal } from '../../sync/record/journal.ts'
-import type { Draft } from '../../sync/record/recordStore.ts'
+import type { RecordDraft } from '../../sync/record/recordStore.ts'
 import { MentionField } from './MentionField.tsx'
 import { withMentions } from './mentions.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -43,7 +43,7 @@ export function CommentForm(props: CommentFormProps) {
   const common = useMessages(commonWords)
   const id = useId()
   const field = useRef<HTMLTextAreaElement>(null)
-  const empty: Draft = { key, text: '', anchor: null }
+  const empty: RecordDraft = { key, text: '', anchor: null }
   const draft = useSyncExternalStore(journal.drafts.subscribe, () => journal.drafts.get().get(key)) ?? empty
   // Words that were typed for the committee need their author's consent to go further.
   const wasOpened = draft.audience === 'writers' && audience !== 'writers'

@@ -5,18 +5,18 @@ import { mayComment } from '#shared/record/permissions.ts'
 import { ProgressEvent } from '#shared/record/progress/events.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import { threadAt } from '../../editor/comments/commentDecorations.ts'
-import { isNew, useNewKeys } from '../../editor/comments/newComments.ts'
+import { isNewCommentKey, useNewKeys } from '../../editor/comments/newComments.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { useObservable } from '../../lib/useObservable.ts'
-import { CommentsTools, type Filter } from './CommentsTools.tsx'
+import { CommentsTools, type CommentFilter } from './CommentsTools.tsx'
 import { NewComment } from './NewComment.tsx'
 import { RefusedList } from './RefusedList.tsx'
 import { RevisionBar } from './RevisionBar.tsx'
 import { comparePlaces } from './sortThreads.ts'
 import { ThreadCard } from './ThreadCard.tsx'
 import { groupAt, groupsOf } from './threadGroups.ts'
-import { type Row, ThreadList } from './ThreadList.tsx'
+import { type ThreadListRow, ThreadList } from './ThreadList.tsx'
 import { useFocusAfterResolve } from './useFocusAfterResolve.ts'
 import { type CommentsProps, useThreadCards } from './useThreadCards.tsx'
 import { useSortedThreads, useWriting } from './useWriting.ts'
@@ -39,7 +39,7 @@ export function CommentsPanel({ isCompact, ...props }: Props) {
   const isProjected = useObservable(journal.isProjected)
   const { rights, propsOf, warnings } = useThreadCards(props)
   const writing = useWriting(journal)
-  const [chosen, setFilter] = useState<Filter | null>(null)
+  const [chosen, setFilter] = useState<CommentFilter | null>(null)
   // Once the text is frozen, the threads are a record.
   const filter = chosen ?? (mayComment('chair', rights.stage) ? 'open' : 'all')
   const { panel, moveFocus } = useFocusAfterResolve()
@@ -81,7 +81,7 @@ export function CommentsPanel({ isCompact, ...props }: Props) {
     return [...new Set([...shown, ...unsent])]
   }, [threads, filtered, filter, active, writing.unsent])
   const { anchored, gone } = useSortedThreads(listed, places, writing.current)
-  const forms = useNewKeys(journal).split(',').filter(isNew)
+  const forms = useNewKeys(journal).split(',').filter(isNewCommentKey)
   const isWriting = forms.length > 0
   const current = useObservable(commenting.chosen)
 
@@ -95,14 +95,18 @@ export function CommentsPanel({ isCompact, ...props }: Props) {
     />
   )
   const { byBlock } = groupsOf(typed)
-  const rows = anchored.map((thread): Row => ({
+  const rows = anchored.map((thread): ThreadListRow => ({
     id: thread.id,
     // A card that is being written in stays under its heading when its words are deleted.
     group:
       groupAt(typed, places.get(thread.id)) ?? (thread.anchor ? byBlock.get(thread.anchor.block) : undefined),
     content: card(thread),
   }))
-  const goneRows = gone.map((thread): Row => ({ id: thread.id, group: undefined, content: card(thread) }))
+  const goneRows = gone.map((thread): ThreadListRow => ({
+    id: thread.id,
+    group: undefined,
+    content: card(thread),
+  }))
   for (const key of forms.toSorted((a, b) => comparePlaces(places.get(b), places.get(a)))) {
     // A form heads its section's threads.
     const group = groupAt(typed, places.get(key))

@@ -11,17 +11,17 @@ import { BulkAnswerDialog } from '../consultation/dialogs.ts'
 import { commentWords } from './messages.ts'
 import type { Rights } from './useRights.ts'
 
-export type Filter = 'open' | 'unread' | 'all'
+export type CommentFilter = 'open' | 'unread' | 'all'
 
 type Props = {
   session: PlanSession
   commenting: Commenting
   rights: Rights
-  counts: Record<Filter, number>
+  counts: Record<CommentFilter, number>
   /** Some of the open threads are internal, and need no answer. */
   hasInternal: boolean
-  filter: Filter
-  onFilter: (filter: Filter) => void
+  filter: CommentFilter
+  onFilter: (filter: CommentFilter) => void
   onMarkAllRead: () => void
   mayBegin: boolean
   /** Puts the filters and 提意见 into the menu. */
@@ -38,7 +38,7 @@ export function CommentsTools(props: Props) {
     unread: `${words.unread} ${counts.unread}`,
     all: words.all(counts.all),
   }
-  const filters: Filter[] = filter === 'unread' ? ['open', 'unread', 'all'] : ['open', 'all']
+  const filters: CommentFilter[] = filter === 'unread' ? ['open', 'unread', 'all'] : ['open', 'all']
   const isFolded = props.isCompact && counts.all > 0
   return (
     <div className="row between gap-1 comments-tools">

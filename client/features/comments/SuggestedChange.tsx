@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import type * as Y from 'yjs'
 import { withContexts } from '#shared/documents/export/comments.ts'
-import { type Suggested, suggestedFields } from '#shared/documents/fieldChanges/suggestedFields.ts'
+import { type SuggestionOfThread, suggestedFields } from '#shared/documents/fieldChanges/suggestedFields.ts'
 import { suggestedText } from '#shared/record/threads.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'
 import { useLanguage } from '../../i18n/language.ts'
@@ -13,12 +13,12 @@ import { onScreen } from '../fieldChanges/fieldChanges.ts'
 import { FieldLines } from '../fieldChanges/FieldLines.tsx'
 import { commentWords } from './messages.ts'
 
-type Props = { doc: Y.Doc; suggested: Suggested; isLabelled?: boolean }
+type Props = { doc: Y.Doc; suggested: SuggestionOfThread; isLabelled?: boolean }
 
 /** Reading, comparing and drawing more characters than this would keep a list of suggestions busy for seconds. */
 const MAX_SHOWN_LENGTH = 10_000
 
-function lengthOf({ patch, base }: Suggested): number {
+function lengthOf({ patch, base }: SuggestionOfThread): number {
   const blocks = [...(patch?.from ?? []), ...(patch?.to ?? []), ...(base ? [base.block] : [])]
   return describe(blocks).length
 }

@@ -1,6 +1,6 @@
 import { memo, useRef, useState, useSyncExternalStore } from 'react'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
-import { type Decision, decisionOn } from '#shared/record/consultation.ts'
+import { type CommentDecision, threadDecision } from '#shared/record/consultation.ts'
 import { isOpinion } from '#shared/record/threadOutcomes.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
@@ -97,7 +97,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   if (isShort && reply !== 'closed') setReply('closed')
 
   const closing = useTask()
-  const printed = decisionOn(thread, decision && { decision })
+  const printed = threadDecision(thread, decision && { decision })
   const disagreement = useDisagreement(commenting.doc, thread, rights.edit ? printed : null)
 
   const onResolved = (): void => props.onResolved?.(thread.id, true)
@@ -107,7 +107,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
     props.onResolved?.(thread.id, isDone)
   }
   const isTakenBack = (): boolean => !journal.state.get().threads.byId.get(thread.id)?.applied
-  const onAnswered = (answer: Decision): void => {
+  const onAnswered = (answer: CommentDecision): void => {
     if (!journal.drafts.get().has(thread.id)) setReply('closed')
     onSettled(answer === 'rejected' ? isTakenBack() : answer === 'accepted' && isSuggestion)
   }

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { isNew } from '../../editor/comments/newComments.ts'
+import { isNewCommentKey } from '../../editor/comments/newComments.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
@@ -13,11 +13,11 @@ const PAGE_SIZE = 30
 const OVERSCAN = 8
 
 /** A thread's card, or the form of a new comment. */
-export type Row = { id: string; group: Group | undefined; content: ReactNode }
+export type ThreadListRow = { id: string; group: Group | undefined; content: ReactNode }
 
 type ThreadListProps = {
   label: string
-  rows: readonly Row[]
+  rows: readonly ThreadListRow[]
   active: string | null
   /** The active row is brought into view when this changes. */
   focusRequest: number
@@ -67,9 +67,10 @@ export function ThreadList({ label, rows, active, focusRequest, onGo }: ThreadLi
     // The section's threads show below the form.
     list.current
       ?.querySelector(`[data-id="${active}"]`)
-      ?.scrollIntoView({ block: isNew(active) ? 'start' : 'nearest' })
+      ?.scrollIntoView({ block: isNewCommentKey(active) ? 'start' : 'nearest' })
   })
-  const request = index < 0 ? null : [focusRequest, active, isNew(active) && rows[index]?.group?.order].join()
+  const request =
+    index < 0 ? null : [focusRequest, active, isNewCommentKey(active) && rows[index]?.group?.order].join()
   useEffect(() => {
     if (request === null) return undefined
     const frame = requestAnimationFrame(() => reveal())
@@ -77,7 +78,7 @@ export function ThreadList({ label, rows, active, focusRequest, onGo }: ThreadLi
   }, [request])
 
   const shown = rows.filter(
-    ({ id }, at) => (at >= from && at < to) || id === focused || id === active || isNew(id),
+    ({ id }, at) => (at >= from && at < to) || id === focused || id === active || isNewCommentKey(id),
   )
   return (
     <>

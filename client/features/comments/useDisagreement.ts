@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type * as Y from 'yjs'
 import type { Disagreement } from '#shared/documents/lastLook/disagreements.ts'
-import type { Decision } from '#shared/record/consultation.ts'
+import type { CommentDecision } from '#shared/record/consultation.ts'
 import { isSuggestion } from '#shared/record/threadOutcomes.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import { loadEngine } from '../../sync/merge/loadEngine.ts'
@@ -13,7 +13,7 @@ const PAUSE_MS = 500
 export function useDisagreement(
   doc: Y.Doc,
   thread: Thread,
-  decision: Decision | null,
+  decision: CommentDecision | null,
 ): Disagreement | undefined {
   const [found, setFound] = useState<Disagreement>()
   useEffect(() => {

@@ -6,14 +6,18 @@ import { committeeWords } from './messages/committee.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { peopleWords } from '../share/messages/people.ts'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
-import type { Change } from '../../ui/change.ts'
+import type { RunAndRefetch } from '../../ui/change.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Menu, MenuItem } from '../../ui/Menu.tsx'
 import { DeviceListDialog } from './DeviceList.tsx'
 import { LoginLinkDialog } from './LoginLinkDialog.tsx'
 import { RenameDialog } from './RenameDialog.tsx'
 
-type MemberActionsProps = { member: MemberRow; change: Change; focusAfter: RefObject<HTMLElement | null> }
+type MemberActionsProps = {
+  member: MemberRow
+  change: RunAndRefetch
+  focusAfter: RefObject<HTMLElement | null>
+}
 
 type Confirmed = 'handOver' | 'unclaim' | 'remove'
 

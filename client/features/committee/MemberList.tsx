@@ -11,7 +11,7 @@ import { commonWords } from '../../i18n/common.ts'
 import { dayOf } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
-import type { Change } from '../../ui/change.ts'
+import type { RunAndRefetch } from '../../ui/change.ts'
 import { ConfirmButton, ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import { TextArea } from '../../ui/Field.tsx'
 import { optionsOf, Select } from '../../ui/Select.tsx'
@@ -23,7 +23,7 @@ import { MemberActions } from './MemberActions.tsx'
 import { committeeWords } from './messages/committee.ts'
 import { RenameButton } from './RenameDialog.tsx'
 
-type Actions = { change: Change; onError: (error: unknown) => void }
+type Actions = { change: RunAndRefetch; onError: (error: unknown) => void }
 
 /** Adds people who have not joined yet. */
 function RosterForm({ change, onError }: Actions) {

@@ -3,10 +3,10 @@ import {
   joinRequestApi,
   type JoinRequestRow,
   type RequestDecision,
-  type Standing,
+  type NewcomerStanding,
 } from '#shared/wire/routes/joinRequests.ts'
 import { call } from '../../api/call.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -37,9 +37,9 @@ const plainClaims = (requests: readonly JoinRequestRow[]): JoinRequestRow[] =>
 
 type RowProps = {
   request: JoinRequestRow
-  standing: Standing | undefined
+  standing: NewcomerStanding | undefined
   isBusy: boolean
-  onChoose: (standing: Standing) => void
+  onChoose: (standing: NewcomerStanding) => void
   onDecide: (approve: boolean) => void
 }
 
@@ -98,11 +98,11 @@ function RequestRow({ request, standing, isBusy, onChoose, onDecide }: RowProps)
 export default function RequestList({ requests, reload }: RequestListProps) {
   const words = useMessages(requestWords)
   const task = useTask()
-  const [chosen, setChosen] = useState<Record<string, Standing>>({})
+  const [chosen, setChosen] = useState<Record<string, NewcomerStanding>>({})
   /** Fixed when the dialog opens, so that a later request is not approved unseen. */
   const [confirming, setConfirming] = useState<readonly JoinRequestRow[] | null>(null)
   const claims = plainClaims(requests)
-  const standingOf = ({ id, standings }: JoinRequestRow): Standing | undefined =>
+  const standingOf = ({ id, standings }: JoinRequestRow): NewcomerStanding | undefined =>
     standings.find((one) => one === chosen[id]) ?? standings[0]
   const decide = (rows: readonly JoinRequestRow[], approve: boolean): void =>
     task.run(async () => {
@@ -114,7 +114,7 @@ export default function RequestList({ requests, reload }: RequestListProps) {
             : { approve }
           await call(joinRequestApi.decide, { params: { request: id }, body }).catch((cause: unknown) => {
             // Withdrawn, or decided on another device.
-            if (!(cause instanceof ApiError && cause.code === 'not-found')) throw cause
+            if (!(cause instanceof ResponseError && cause.code === 'not-found')) throw cause
           })
         }
       } finally {

@@ -13,7 +13,7 @@ import { useUserNames } from '../../ui/useNames.ts'
 import { authorWords } from '../history/authorMessages.ts'
 import { useChangeAuthors } from '../history/useChangeAuthors.ts'
 import { bothOwners } from './bothOwners.ts'
-import { cellNames, traceOf } from './conflictPlace.ts'
+import { cellNames, conflictTrace } from './conflictPlace.ts'
 import { VersionsCard } from './VersionsCard.tsx'
 
 export type ConflictListProps = {
@@ -54,13 +54,13 @@ export function ConflictList({
   const blocks = useMemo(() => blocksOfDoc(session.doc).blocks, [session.doc])
   const { authorsOf } = useChangeAuthors(
     session,
-    conflicts.flatMap((conflict) => traceOf(conflict).changes),
+    conflicts.flatMap((conflict) => conflictTrace(conflict).changes),
   )
   const nameOf = (id: UserId, name = names.get(id)): string =>
     id === user ? words.you : name || words.someone
   /** The log knows who deleted or moved. The record only has who typed, which also serves offline. */
   const theirNames = (conflict: OpenConflict): string => {
-    const { changes, actions } = traceOf(conflict)
+    const { changes, actions } = conflictTrace(conflict)
     const answers = changes.flatMap((change) => authorsOf(change) ?? [])
     const traced = answers.flatMap((authors) => actions.flatMap((action) => authors[action]))
     const found = new Map(traced.flatMap((one) => (one === null ? [] : [[one.id, nameOf(one.id, one.name)]])))

@@ -1,9 +1,9 @@
 import { use, useId, useMemo, useState } from 'react'
 import type * as Y from 'yjs'
-import { readVersions } from '#shared/documents/fieldChanges/readVersions.ts'
+import { fieldChangesOfPatch } from '#shared/documents/fieldChanges/fieldChangesOfPatch.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { redlineOf } from '#shared/plan/compare/wordDifference.ts'
-import type { Choice } from '#shared/record/conflicts.ts'
+import type { ConflictChoice } from '#shared/record/conflicts.ts'
 import type { Conflict, Patch } from '#shared/text/merge/merging/conflict.ts'
 import type { ChoiceResult } from '#shared/writing/merge/resolve.ts'
 import { presentVersions } from '#shared/writing/merge/present.ts'
@@ -12,7 +12,7 @@ import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { reviewWords } from './messages/review.ts'
-import { type ChoiceOptions, isSettled } from '../../sync/merge/conflicts.ts'
+import { type ChoiceOptions, isChoiceSettled } from '../../sync/merge/conflicts.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { PlanLang } from '../../ui/planLang.ts'
 import { Pieces } from '../../ui/Redline.tsx'
@@ -36,12 +36,12 @@ type VersionsCardProps = {
   /** Names the table cell that it is in, or what happened. */
   place?: string
   /** Without `base`, the original is left out. */
-  labels: Record<Choice, string> & { base?: string }
+  labels: Record<ConflictChoice, string> & { base?: string }
   /** Button text for each version that can be chosen. */
-  actions: Partial<Record<Choice, string>>
+  actions: Partial<Record<ConflictChoice, string>>
   /** Gives the change that keeps both versions, where that makes sense. */
   keepBoth?: ((doc: Y.Doc, conflict: Conflict) => Patch | null) | undefined
-  choose: (choice: Choice, options: ChoiceOptions) => Promise<ChoiceResult>
+  choose: (choice: ConflictChoice, options: ChoiceOptions) => Promise<ChoiceResult>
   onGo?: ((block: BlockId) => void) | undefined
   /** Takes the place of `onGo` if the conflict is about a row that the table has. */
   onGoToRow?: ((key: string) => void) | undefined
@@ -74,7 +74,9 @@ export function VersionsCard({
   const { list } = useMessages(readingWords)
   const lang = use(PlanLang)
   const id = useId()
-  const [failed, setFailed] = useState<{ choice: Choice | 'both'; outcome: ChoiceResult } | null>(null)
+  const [failed, setFailed] = useState<{ choice: ConflictChoice | 'both'; outcome: ChoiceResult } | null>(
+    null,
+  )
   const task = useTask({ concurrent: true })
   const { passage, refresh } = usePassage(doc, conflict)
   const sum = useMemo(() => sumChoiceOf(passage.tree, conflict), [passage, conflict])
@@ -86,7 +88,10 @@ export function VersionsCard({
   const { subject, isField, before, after, ...versions } = shown
   const differences = useMemo(() => rowDifferences(passage.doc, conflict), [passage, conflict])
   const rowKey = onGoToRow && differences.find(({ theirs }) => theirs)?.theirs?.key
-  const { entry, fields } = useMemo(() => readVersions(doc, conflict.patch, onScreen()), [doc, conflict])
+  const { entry, fields } = useMemo(
+    () => fieldChangesOfPatch(doc, conflict.patch, onScreen()),
+    [doc, conflict],
+  )
   // Without a changed field, `entry` is only what the blocks hold, which may be a deleted row's neighbour.
   const row = fields.length === 0 ? contestedRow(differences, conflict) : null
   // The change that keeps both is made of the stored versions.
@@ -101,14 +106,14 @@ export function VersionsCard({
   const title = isNamed ? subject : changes.subject(name, fieldNames || subject)
   const base = labels.base === undefined ? versions.theirs : versions.base
   const { block } = conflict
-  const decide = (choice: Choice | 'both', force: boolean): void =>
+  const decide = (choice: ConflictChoice | 'both', force: boolean): void =>
     task.run(async () => {
       // Keep keeps what the card shows, so an edit that has only just arrived is shown first.
       if (choice === 'theirs' && presentVersions(refresh().tree, conflict)?.theirs !== present?.theirs) return
       const outcome = await (choice === 'both'
         ? choose('ours', { force, patch: both ?? undefined })
         : choose(choice, { force }))
-      if (isSettled(outcome)) onDecided()
+      if (isChoiceSettled(outcome)) onDecided()
       else setFailed({ choice, outcome })
     })
   const wording = (text: string) => (

@@ -1,7 +1,7 @@
 import type * as Y from 'yjs'
-import { readWith } from '#shared/documents/fieldChanges/readVersions.ts'
+import { readWith } from '#shared/documents/fieldChanges/fieldChangesOfPatch.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { withText } from '#shared/text/merge/applying/withText.ts'
+import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 import type { Conflict, Patch } from '#shared/text/merge/merging/conflict.ts'
 import { type Node, ownText, sameList } from '#shared/text/merge/node.ts'
 
@@ -26,7 +26,9 @@ export function bothOwners(doc: Y.Doc, { kind, before, theirs: words, patch }: C
   if (start < 0) return null
   const end = start + last.length
   for (const separator of /\p{Script=Han}/u.test(last + added.join('')) ? ['、'] : [', ', ' and ']) {
-    const both = [withText(node, text.slice(0, end) + separator + added.join(separator) + text.slice(end))]
+    const both = [
+      nodeWithText(node, text.slice(0, end) + separator + added.join(separator) + text.slice(end)),
+    ]
     if (sameList(read(both)[index] ?? [], [...theirs, ...added])) return { ...patch, to: both }
   }
   return null

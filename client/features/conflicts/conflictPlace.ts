@@ -62,7 +62,10 @@ function textsOf(nodes: readonly Node[], cell: string | null): Map<BlockId, stri
 }
 
 /** The changes that led to the version in the text, and which of their authors count. */
-export function traceOf(conflict: Conflict): { changes: TracedChange[]; actions: (keyof ChangeAuthors)[] } {
+export function conflictTrace(conflict: Conflict): {
+  changes: TracedChange[]
+  actions: (keyof ChangeAuthors)[]
+} {
   const { kind, patch, before, base, theirs, after } = conflict
   const [merged, ours] = [textsOf(patch.from, patch.cell), textsOf(patch.to, patch.cell)]
   if (kind === 'position') {

@@ -1,13 +1,13 @@
 /** Finds the row of a conflict that changes no field of a goal or item: a deleted row, or a cost. */
 import type { ChangedField } from '#shared/documents/fieldChanges/compareFields.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
-import { type Row, ROW_FIELDS, type RowDifference } from './rowDifferences.ts'
+import { type ComparedRow, ROW_FIELDS, type RowDifference } from './rowDifferences.ts'
 
 /** `name` is '' if the conflict is about several rows. */
 type ContestedRow = { name: string; fields: ChangedField[] }
 
 /** A conflict stores its versions only as words, so a field counts as edited if its words are new in one of them. */
-const editedFields = ({ values }: Row, { base, ours, theirs }: Conflict): ChangedField[] =>
+const editedFields = ({ values }: ComparedRow, { base, ours, theirs }: Conflict): ChangedField[] =>
   ROW_FIELDS.filter(
     (field) =>
       base !== '' &&

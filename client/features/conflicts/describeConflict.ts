@@ -13,7 +13,7 @@ import { decisionAt } from '#shared/text/decisions.ts'
 import type { SumChoice } from '#shared/writing/merge/sumChoice.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { layoutWords } from '../../editor/messages/layout.ts'
-import { formatMonths } from '../../i18n/dates.ts'
+import { formatMonthRange } from '../../i18n/dates.ts'
 import type { Language } from '../../i18n/language.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { reviewWords } from './messages/review.ts'
@@ -78,7 +78,7 @@ function describeValue(topic: string, field: string, value: string, language: La
       return layoutWords[language][parsePage(value) ?? 'removePageBreak']
     case 'period': {
       const { from, to } = parsePeriod(value) ?? {}
-      return from && to ? formatMonths(from, to, language) : words.automatic
+      return from && to ? formatMonthRange(from, to, language) : words.automatic
     }
     case 'numbering':
       return describeJson(value)

@@ -6,7 +6,7 @@ import { makeReader } from '#shared/reading/reader/read.ts'
 import { type CostRow, costRows } from '#shared/reading/table/costRows.ts'
 import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
-import type { Choice } from '#shared/record/conflicts.ts'
+import type { ConflictChoice } from '#shared/record/conflicts.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { UNDECIDED } from '#shared/writing/fields/fieldWords.ts'
@@ -21,18 +21,21 @@ export const ROW_FIELDS = [
   'amount',
 ] as const satisfies ChangedField[]
 
-export type Row = (TaskRow | CostRow) & { name: string; values: Record<(typeof ROW_FIELDS)[number], string> }
+export type ComparedRow = (TaskRow | CostRow) & {
+  name: string
+  values: Record<(typeof ROW_FIELDS)[number], string>
+}
 
 /** One row after each choice. A choice that leaves no such row has none. */
-export type RowDifference = Partial<Record<Choice, Row>> & {
+export type RowDifference = Partial<Record<ConflictChoice, ComparedRow>> & {
   name: string
   /** If the choices put the row in different places of its list: the name of the row before it, or '' for the first. */
-  follows?: Record<Choice, string>
+  follows?: Record<ConflictChoice, string>
 }
 
 type Reader = ReturnType<typeof makeReader>
 
-function rowsOf(doc: Y.Doc, reader: Reader): Row[] {
+function rowsOf(doc: Y.Doc, reader: Reader): ComparedRow[] {
   const { front, blocks } = blocksOfDoc(doc)
   const { plan, text } = reader(front, blocks)
   const table = taskTableOf(plan, text.blocks)
@@ -48,7 +51,7 @@ function rowsOf(doc: Y.Doc, reader: Reader): Row[] {
   })
 }
 
-type Today = { reader: Reader; rows: Row[]; state: Uint8Array }
+type Today = { reader: Reader; rows: ComparedRow[]; state: Uint8Array }
 
 const cache = new WeakMap<Y.Doc, Today>()
 
@@ -64,22 +67,29 @@ function todayOf(doc: Y.Doc): Today {
 }
 
 /** The earlier row of each row. One whose kind has changed is known by its title. */
-function pairRows(current: readonly Row[], wanted: readonly Row[]): Map<Row, Row> {
+function pairRows(
+  current: readonly ComparedRow[],
+  wanted: readonly ComparedRow[],
+): Map<ComparedRow, ComparedRow> {
   const pairs = matchRows(current, wanted)
   const paired = new Set([...pairs].flat())
-  const others = (rows: readonly Row[]) =>
+  const others = (rows: readonly ComparedRow[]) =>
     rows.flatMap((row) => (paired.has(row) ? [] : { row, block: row.block, cells: { title: row.name } }))
   for (const [now, old] of matchRows(others(current), others(wanted), 'likeness')) pairs.set(now.row, old.row)
   return pairs
 }
 
-const isSame = (a: Row, b: Row): boolean =>
+const isSame = (a: ComparedRow, b: ComparedRow): boolean =>
   a.kind === b.kind &&
   a.cells.title === b.cells.title &&
   ROW_FIELDS.every((field) => a.values[field] === b.values[field])
 
 /** The fewest rows whose moving gives the new order. A row with a new kind or time has moved for that reason, and is left out. */
-function movedRows(current: readonly Row[], wanted: readonly Row[], pairs: Map<Row, Row>): Set<Row> {
+function movedRows(
+  current: readonly ComparedRow[],
+  wanted: readonly ComparedRow[],
+  pairs: Map<ComparedRow, ComparedRow>,
+): Set<ComparedRow> {
   const places = new Map(current.map((row, at) => [row, at]))
   const rows = wanted.flatMap((row) => {
     const old = pairs.get(row)
@@ -91,7 +101,7 @@ function movedRows(current: readonly Row[], wanted: readonly Row[], pairs: Map<R
   return new Set(rows.flatMap(({ row }, index) => (staying.has(index) ? [] : row)))
 }
 
-const nameBefore = (rows: readonly Row[], row: Row): string =>
+const nameBefore = (rows: readonly ComparedRow[], row: ComparedRow): string =>
   rows.slice(0, rows.indexOf(row)).findLast(({ kind }) => kind === row.kind)?.name ?? ''
 
 /** Makes the choice on a copy, because it may change more than the conflict's words, such as a kind or a month. */

@@ -1,6 +1,6 @@
 /** The values that go with a choice although its words on the card lack them: "Summer fair, kind: Goal". */
 import { fieldsIn } from '#shared/plan/fields/fields.ts'
-import type { Choice } from '#shared/record/conflicts.ts'
+import type { ConflictChoice } from '#shared/record/conflicts.ts'
 import { describe, type Patch } from '#shared/text/merge/merging/conflict.ts'
 import type { Language } from '../../i18n/language.ts'
 import { fieldChangeWords } from '../fieldChanges/messages.ts'
@@ -8,7 +8,7 @@ import { reviewWords } from './messages/review.ts'
 import { ROW_FIELDS, type RowDifference } from './rowDifferences.ts'
 
 /** What the card says already. */
-type Shown = Record<Choice | 'subject' | 'before' | 'after', string>
+type Shown = Record<ConflictChoice | 'subject' | 'before' | 'after', string>
 
 /** The 2月 of 12月 and the 50元 of 150元 do not count. */
 const hasValue = (text: string, value: string): boolean =>
@@ -17,14 +17,14 @@ const hasValue = (text: string, value: string): boolean =>
     .slice(0, -1)
     .some((before) => !/^\d/u.test(value) || !/\d$/u.test(before))
 
-const wordsOf = (shown: Shown, choice: Choice): string =>
+const wordsOf = (shown: Shown, choice: ConflictChoice): string =>
   `${shown.subject} ${shown.before}${shown[choice]}${shown.after}`
 
 /** One line for each value of a row that only `choice` gives. */
 function rowValues(
   differences: readonly RowDifference[],
   shown: Shown,
-  choice: Choice,
+  choice: ConflictChoice,
   language: Language,
 ): string[] {
   const [words, changes] = [reviewWords[language], fieldChangeWords[language]]
@@ -63,7 +63,7 @@ function rowValues(
 export function unshownValues(
   { patch, differences }: { patch: Patch | null; differences: readonly RowDifference[] },
   shown: Shown,
-  choice: Choice,
+  choice: ConflictChoice,
   language: Language,
 ): string[] {
   const lines = rowValues(differences, shown, choice, language)

@@ -2,13 +2,13 @@ import { useCallback, useEffect, useState } from 'react'
 import type * as Y from 'yjs'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
-import { stampOf } from '#shared/writing/merge/present.ts'
+import { conflictStamp } from '#shared/writing/merge/present.ts'
 
 /** A card is not compared with the text on every keystroke. */
 const REREAD_MS = 200
 
 /** A document, and its text when a conflict's passage last changed. */
-export type Passage = { doc: Y.Doc; tree: Tree }
+export type ConflictText = { doc: Y.Doc; tree: Tree }
 
 const trees = new WeakMap<Y.Doc, Tree>()
 
@@ -23,12 +23,15 @@ function treeOf(doc: Y.Doc): Tree {
 }
 
 /** Follows the edits of a conflict's passage. `refresh` reads it at once, and returns it. */
-export function usePassage(doc: Y.Doc, conflict: Conflict): { passage: Passage; refresh: () => Passage } {
-  const [passage, setPassage] = useState<Passage>(() => ({ doc, tree: treeOf(doc) }))
-  const refresh = useCallback((): Passage => {
+export function usePassage(
+  doc: Y.Doc,
+  conflict: Conflict,
+): { passage: ConflictText; refresh: () => ConflictText } {
+  const [passage, setPassage] = useState<ConflictText>(() => ({ doc, tree: treeOf(doc) }))
+  const refresh = useCallback((): ConflictText => {
     const now = { doc, tree: treeOf(doc) }
     setPassage((old) =>
-      old.doc === doc && stampOf(old.tree, conflict) === stampOf(now.tree, conflict) ? old : now,
+      old.doc === doc && conflictStamp(old.tree, conflict) === conflictStamp(now.tree, conflict) ? old : now,
     )
     return now
   }, [doc, conflict])

@@ -1,8 +1,8 @@
 import { useRef, useState, useSyncExternalStore } from 'react'
-import { excerpt, threadText } from '#shared/documents/export/discussion.ts'
+import { quoteExcerpt, threadText } from '#shared/documents/export/discussion.ts'
 import type { EventId, UserId } from '#shared/plan/ids.ts'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
-import type { Decision } from '#shared/record/consultation.ts'
+import type { CommentDecision } from '#shared/record/consultation.ts'
 import { unanswered } from '#shared/record/consultation/progress.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { isOpinion } from '#shared/record/threadOutcomes.ts'
@@ -25,7 +25,7 @@ import './consultation.css'
 function useAnswerForm(target: AcceptTarget) {
   const words = useMessages(consultationWords)
   const { decisions } = useMessages(REPORT_WORDS)
-  const [decision, setDecision] = useState<Decision | null>(null)
+  const [decision, setDecision] = useState<CommentDecision | null>(null)
   const kept = useDraft(target.journal, {
     name: 'bulk answer',
     label: words.answerTitle,
@@ -81,7 +81,7 @@ function ThreadSummary({ thread, names }: ThreadProps) {
   return (
     <span className="prewrap">
       <strong>{names.get(thread.author)}</strong>{' '}
-      {thread.anchor && <q className="soft">{excerpt(thread.anchor.quote)}</q>}
+      {thread.anchor && <q className="soft">{quoteExcerpt(thread.anchor.quote)}</q>}
       <br />
       {threadText(thread, language)}
       {thread.replies.map(({ author, text }) => `\n${words.reply(names.get(author) ?? '', text ?? '')}`)}

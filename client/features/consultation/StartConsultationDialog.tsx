@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { Deadline } from '#shared/record/consultation.ts'
+import type { ConsultationDeadline } from '#shared/record/consultation.ts'
 import { deadlineDates } from '#shared/record/dates.ts'
 import { meetingOf } from '#shared/record/meeting.ts'
 import { announcementKey } from '#shared/record/reminders/text.ts'
@@ -41,7 +41,7 @@ function defaultDate(state: PlanState): string {
   return new Date(Date.parse(date) - 1).toISOString().slice(0, 10)
 }
 
-const deadlineOn = (date: string): Deadline => ({
+const deadlineOn = (date: string): ConsultationDeadline => ({
   date,
   closesAt: new Date(`${date}T23:59:59.999`).getTime() + 1,
 })

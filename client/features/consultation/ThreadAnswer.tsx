@@ -1,6 +1,6 @@
 import { type FormEvent, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
-import { Decision } from '#shared/record/consultation.ts'
+import { CommentDecision } from '#shared/record/consultation.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import type { Role, Stage } from '#shared/record/roles.ts'
@@ -30,7 +30,7 @@ type Props = {
   stage: Stage
   /** False shows an existing answer, but offers no first one. */
   isOffered?: boolean
-  onAnswered?: (decision: Decision) => void
+  onAnswered?: (decision: CommentDecision) => void
 }
 
 /** A thread's one decision. 采纳 takes a click; the others ask for a reason, which starts as the user's reply. */
@@ -50,7 +50,7 @@ export function ThreadAnswer({ target, thread, role, stage, isOffered = true, on
   const draft = useSyncExternalStore(journal.drafts.subscribe, () => journal.drafts.get().get(key))
   // The reason is stored on this device like a reply. An empty one is no draft, so the open form is remembered here.
   const [chosen, setChosen] = useState(
-    () => Decision.options.find((one) => journal.drafts.isBegun(`${key} ${one}`)) ?? null,
+    () => CommentDecision.options.find((one) => journal.drafts.isBegun(`${key} ${one}`)) ?? null,
   )
   const [takesFocus, setTakesFocus] = useState(false)
   const picked = draft?.decision ?? chosen
@@ -74,7 +74,7 @@ export function ThreadAnswer({ target, thread, role, stage, isOffered = true, on
     setForm(null)
     root.current?.focus()
   }
-  const send = (decision: Decision, text: string): void =>
+  const send = (decision: CommentDecision, text: string): void =>
     task.run(async () => {
       const left = await sendAnswer(target, [thread], { decision, text }, isStale ? [thread] : [])
       setStale(left.length > 0)
@@ -85,7 +85,7 @@ export function ThreadAnswer({ target, thread, role, stage, isOffered = true, on
       close()
       onAnswered?.(decision)
     })
-  const choose = (decision: Decision): void => {
+  const choose = (decision: CommentDecision): void => {
     if (form !== null) setForm({ ...form, decision })
     // An unsent reply may be meant as the answer, or only as thanks. The form lets her say which.
     else if (decision === 'accepted' && unsentReply() === undefined) send(decision, '')
@@ -126,7 +126,7 @@ export function ThreadAnswer({ target, thread, role, stage, isOffered = true, on
       )}
       {mayDecide && (answer === undefined || form !== null) && (
         <div className="row gap-1" role="group" aria-label={words.decide}>
-          {Decision.options.map((decision) => (
+          {CommentDecision.options.map((decision) => (
             <Button
               key={decision}
               small

@@ -1,5 +1,5 @@
 import type { EventId } from '#shared/plan/ids.ts'
-import { type Answer, MAX_THREADS_PER_ANSWER } from '#shared/record/consultation.ts'
+import { type ConsultationAnswer, MAX_THREADS_PER_ANSWER } from '#shared/record/consultation.ts'
 import { suggestedText, type Thread } from '#shared/record/threads.ts'
 import { acceptSuggestion, type AcceptTarget } from '../../editor/comments/acceptSuggestion.ts'
 import { takeBackWordings } from '../../editor/comments/takeBackWording.ts'
@@ -12,7 +12,7 @@ import { takeBackWordings } from '../../editor/comments/takeBackWording.ts'
 export async function sendAnswer(
   target: AcceptTarget,
   selected: readonly Thread[],
-  { decision, text }: Pick<Answer, 'decision' | 'text'>,
+  { decision, text }: Pick<ConsultationAnswer, 'decision' | 'text'>,
   confirmed: readonly Thread[],
 ): Promise<Thread[]> {
   const stale: Thread[] = []

@@ -5,7 +5,7 @@ import { inert } from '#shared/record/reminders/text.ts'
 import { REMINDER_WORDS } from '#shared/record/reminders/words.ts'
 import { inviteApi } from '#shared/wire/routes/invites.ts'
 import { call } from '../../api/call.ts'
-import { formatDate } from '../../i18n/dates.ts'
+import { formatScreenDate } from '../../i18n/dates.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
@@ -24,7 +24,7 @@ export function useGroupMessage(
   const { deadline } = useRecord(journal, 'consultation').state
   const [title] = useState(() => renderDocument(doc).title ?? '')
   const { data, error } = useServerData('link', () => call(inviteApi.consultation, { params: { plan } }))
-  const sentence = words[kind](inert(title), deadline ? formatDate(deadline.date, language) : '')
+  const sentence = words[kind](inert(title), deadline ? formatScreenDate(deadline.date, language) : '')
   if (!data) return { message: null, error }
   const message = `${words.from(inert(committee.name))}${sentence}\n${data.link}`
   return { message: withReach(message, data.link, language), error }

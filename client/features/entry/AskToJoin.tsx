@@ -4,7 +4,7 @@ import { JOIN_REQUEST_MS } from '#shared/plan/validation/limits.ts'
 import { type AskBody, joinRequestApi } from '#shared/wire/routes/joinRequests.ts'
 import { serverApi } from '#shared/wire/routes/server.ts'
 import { call } from '../../api/call.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { cameWith } from '../../lib/router.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -107,7 +107,7 @@ function Ask({ plan, refused, onEntered, onWithdrawn }: AskProps) {
         const made = await call(joinRequestApi.ask, { body, from: null })
         keep({ ...made, name, plan, until: Date.now() + JOIN_REQUEST_MS })
       } catch (cause) {
-        if (cause instanceof ApiError && cause.code === 'committee-required') setCommittee('')
+        if (cause instanceof ResponseError && cause.code === 'committee-required') setCommittee('')
         throw cause
       }
     })

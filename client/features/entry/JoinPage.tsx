@@ -5,12 +5,12 @@ import { Role } from '#shared/record/roles.ts'
 import type { Me } from '#shared/wire/api.ts'
 import { type InvitePreview, joinApi } from '#shared/wire/routes/join.ts'
 import { call } from '../../api/call.ts'
-import { ApiError, NetworkError } from '../../api/errors.ts'
+import { ResponseError, NetworkError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { leadingId, navigate } from '../../lib/router.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
-import { accountsOf, homeOf } from '../../sync/account/accounts.ts'
+import { signedInAccounts, homeOf } from '../../sync/account/accounts.ts'
 import { loadMe } from '../../sync/account/me.ts'
 import { savedMe } from '../../sync/storage/deviceIndex.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -74,9 +74,9 @@ async function canGoIn(): Promise<boolean> {
 }
 
 /** A member goes to her own way to the new address, because the invitation would make her a second person there. */
-async function leaveForMove(refusal: ApiError): Promise<null> {
+async function leaveForMove(refusal: ResponseError): Promise<null> {
   const state = await loadMe(() => undefined)
-  const own = state.kind === 'signed-in' && accountsOf(state.me).find(({ movingTo }) => movingTo)
+  const own = state.kind === 'signed-in' && signedInAccounts(state.me).find(({ movingTo }) => movingTo)
   if (!own) throw refusal
   navigate(homeOf(own.committee.id), { replace: true })
   return null
@@ -98,8 +98,8 @@ async function openInvitation(token: string): Promise<InvitePreview | null> {
     await call(joinApi.accept, { body: { token } })
     enterBy(token, peek.plan?.id)
   } catch (cause) {
-    if (cause instanceof ApiError && cause.code === 'moving') return leaveForMove(cause)
-    if (plan !== undefined && cause instanceof ApiError && cause.code !== 'server-fault')
+    if (cause instanceof ResponseError && cause.code === 'moving') return leaveForMove(cause)
+    if (plan !== undefined && cause instanceof ResponseError && cause.code !== 'server-fault')
       navigate(`/plan/${plan}`, { replace: true, state: 'link-ended' })
     else if (cause instanceof NetworkError ? isSignedIn : used !== null && (await canGoIn()))
       goTo(plan ?? used?.plan)
@@ -162,7 +162,7 @@ function Invitation({ token, onEntered }: EntryProps) {
 }
 
 const needsApproval = (cause: unknown): boolean =>
-  cause instanceof ApiError && cause.code === 'approval-required'
+  cause instanceof ResponseError && cause.code === 'approval-required'
 
 type JoinFormProps = EntryProps & { onAsk: (name: string) => void }
 
@@ -186,7 +186,7 @@ function JoinForm({ token, onEntered, onAsk }: JoinFormProps) {
         <Button type="submit" variant="primary" disabled={busy}>
           {words.join}
         </Button>
-        {error instanceof ApiError && error.code === 'name-taken' && (
+        {error instanceof ResponseError && error.code === 'name-taken' && (
           <Button onClick={() => onAsk(name)}>{words.itIsMe}</Button>
         )}
       </div>

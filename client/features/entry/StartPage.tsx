@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { startApi } from '#shared/wire/routes/start.ts'
 import { call } from '../../api/call.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { Slot } from '../../plugins/Slot.tsx'
 import { entryWords } from './messages.ts'
 import { startWords } from './startWords.ts'
@@ -36,7 +36,7 @@ export default function StartPage({ token, onEntered }: EntryProps) {
     await onEntered(await call(startApi.redeem, { body: { token, committee, chair } }))
     navigate('/', { replace: true })
   })
-  if (failed instanceof ApiError && failed.code === 'link-used') {
+  if (failed instanceof ResponseError && failed.code === 'link-used') {
     return (
       <EntryLayout title={words.startedTitle}>
         <p role="alert">{words.started}</p>

@@ -1,7 +1,7 @@
 import type { FormEvent } from 'react'
 import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
 import type { Me } from '#shared/wire/api.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { entryWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -58,7 +58,7 @@ export function LinkPending({ error, sentence }: { error: unknown; sentence: str
   const common = useMessages(commonWords)
   if (error === null) return <p className="card-page">{common.loading}</p>
   const isBad =
-    error instanceof ApiError &&
+    error instanceof ResponseError &&
     error.reason === undefined &&
     (error.code === 'link-invalid' || error.code === 'malformed')
   return (

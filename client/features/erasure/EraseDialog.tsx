@@ -1,6 +1,6 @@
 import { type RefObject, useState } from 'react'
 import { EventId } from '#shared/plan/ids.ts'
-import { contentOf, erasableItems, versionsFor, withRepeats } from '#shared/record/erasable.ts'
+import { erasableContentOf, erasableItems, versionsFor, withRepeats } from '#shared/record/erasable.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { newId } from '../../lib/newId.ts'
 import type { Journal } from '../../sync/record/journal.ts'
@@ -38,7 +38,7 @@ export default function EraseDialog({ journal, item: key, focusAfter, onClose }:
   const item = items.get(key)
   // One id, so that a retry after a lost response succeeds.
   const [id, setId] = useState(newId)
-  const { texts, files } = contentOf(item ? versionsFor(item, me.user.id, me.role) : [])
+  const { texts, files } = erasableContentOf(item ? versionsFor(item, me.user.id, me.role) : [])
   const [kept, setKept] = useState(() => texts.map(({ field }) => field).filter(isTitle))
   const erased = withRepeats(texts.map(({ field }) => field).filter((field) => !kept.includes(field)))
   const isChosen = (part: string): boolean => erased.includes(part) || !kept.includes(part)
@@ -72,7 +72,7 @@ export default function EraseDialog({ journal, item: key, focusAfter, onClose }:
     )
 
   const others = [...items.values()].flatMap((one) => (one === item ? [] : one.versions))
-  const isElsewhere = contentOf(others).files.some(({ hash }) => chosen.files.includes(hash))
+  const isElsewhere = erasableContentOf(others).files.some(({ hash }) => chosen.files.includes(hash))
   const disabled = chosen.fields.length + chosen.files.length === 0
   return (
     <FormDialog title={words.title} action={{ label: words.erase, run, disabled }} onClose={onClose}>

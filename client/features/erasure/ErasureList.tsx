@@ -1,7 +1,7 @@
 import { useMemo, useRef, useState, useSyncExternalStore } from 'react'
 import type { UserId } from '#shared/plan/ids.ts'
 import { isShared } from '#shared/record/audience.ts'
-import { contentOf, erasableItems, versionsFor } from '#shared/record/erasable.ts'
+import { erasableContentOf, erasableItems, versionsFor } from '#shared/record/erasable.ts'
 import { type Erasure, MAX_ERASED_AT_ONCE } from '#shared/record/erasures.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import { formatTime } from '../../i18n/dates.ts'
@@ -33,7 +33,7 @@ function useErasable(journal: Journal) {
     () =>
       [...erasableItems(journal.history()).values()].toReversed().flatMap((item) => {
         const versions = versionsFor(item, user.id, role)
-        const { texts, files } = contentOf(versions)
+        const { texts, files } = erasableContentOf(versions)
         const content = [...texts.flatMap(({ values }) => values), ...files.map(({ name }) => name)].join(
           ' · ',
         )

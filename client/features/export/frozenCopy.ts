@@ -6,7 +6,7 @@ import { fingerprintOf, type FrozenPlan, parseFrozen } from '#shared/record/adop
 import { currentRound, type Round } from '#shared/record/adoption/rounds.ts'
 import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { call } from '../../api/call.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 
 /** `fingerprint` was computed on this device. `isLocal` means that the editor shows this very text. */
@@ -22,7 +22,7 @@ async function loadFrozenCopy({ doc, plan }: PlanSession, expected: string): Pro
   if (known?.fingerprint === expected) return { ...known, isLocal }
   const { canonical } = isLocal ? local : await call(adoptionApi.frozen, { params: { plan } })
   const fingerprint = fingerprintOf(canonical)
-  if (fingerprint !== expected) throw new ApiError('text-changed')
+  if (fingerprint !== expected) throw new ResponseError('text-changed')
   const copy = { frozen: parseFrozen(canonical), fingerprint, isLocal }
   verified.set(doc, copy)
   return copy
@@ -60,7 +60,7 @@ export function useFrozenCopy(session: PlanSession, { fingerprint }: Round): Fro
         (copy) => request === latest && setState({ copy }),
         (error: unknown) => {
           if (request !== latest) return
-          const isMismatch = connected && error instanceof ApiError && error.code === 'text-changed'
+          const isMismatch = connected && error instanceof ResponseError && error.code === 'text-changed'
           setState({ problem: isMismatch ? 'textMismatch' : 'textUnavailable' })
         },
       )

@@ -1,4 +1,4 @@
-import type { Meeting } from '#shared/documents/export/adoption.ts'
+import type { AdoptingMeeting } from '#shared/documents/export/adoption.ts'
 import { type ExportedFile, exportPlan } from '#shared/documents/export/exportPlan.ts'
 import type { ExportOptions } from '#shared/documents/export/formats.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
@@ -10,7 +10,7 @@ import { loadFrozenSource } from './frozenCopy.ts'
 export const lastOptions = new Map<PlanId, ExportOptions>()
 
 /** The plan's Word file: a draft until it is adopted or, given `preview`, as that meeting would adopt it. */
-export async function planWordFile(session: PlanSession, preview?: Meeting): Promise<ExportedFile> {
+export async function planWordFile(session: PlanSession, preview?: AdoptingMeeting): Promise<ExportedFile> {
   return exportPlan(
     {
       ...(await loadFrozenSource(session)),

@@ -2,7 +2,7 @@
 import {
   type ChangedField,
   compareFields,
-  type Comparison,
+  type FieldComparison,
 } from '#shared/documents/fieldChanges/compareFields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { goalChips, itemChips } from '../../editor/readings/chips.ts'
@@ -19,7 +19,7 @@ function valuesOf(entry: Goal | MonthlyItem): Map<ChangedField, string> {
   return entry.time ? values.set('time', entry.time) : values
 }
 
-export const onScreen = (): Comparison => ({ lang: currentLanguage(), valuesOf })
+export const onScreen = (): FieldComparison => ({ lang: currentLanguage(), valuesOf })
 
 export const fieldChanges = (
   before: Plan,

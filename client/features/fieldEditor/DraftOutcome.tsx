@@ -3,14 +3,14 @@ import { cellsOf } from '#shared/reading/table/cells.ts'
 import { previewRowMove } from '#shared/writing/write.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Checkbox } from '../../ui/Field.tsx'
-import type { Draft } from './draft.ts'
-import { changedSpans, MarkedText } from './MarkedText.tsx'
+import type { EntryDraft } from './draft.ts'
+import { changedSpans, MarkedSentences } from './MarkedSentences.tsx'
 import { fieldFormWords } from './messages.ts'
 import type { OpenedEntry } from './openEntry.ts'
-import { type Obstacle, operationOf } from './saveFields.ts'
+import { type SaveObstacle, operationOf } from './saveFields.ts'
 import './fieldsForm.css'
 
-type DraftOutcomeProps = { draft: Draft; onKeepSentence: (keeps: boolean) => void }
+type DraftOutcomeProps = { draft: EntryDraft; onKeepSentence: (keeps: boolean) => void }
 
 /** What the text will say, with the choice to leave the author's words as they are. */
 export function DraftOutcome({ draft, onKeepSentence }: DraftOutcomeProps) {
@@ -38,7 +38,7 @@ export function DraftOutcome({ draft, onKeepSentence }: DraftOutcomeProps) {
     <div className="stack gap-1 fix-outcome">
       {changed.length > 0 && <p className="hint">{words.result}</p>}
       {changed.map(({ block, before, text }) => (
-        <MarkedText key={block} text={text || words.none} marked={changedSpans(before, text)} />
+        <MarkedSentences key={block} text={text || words.none} marked={changedSpans(before, text)} />
       ))}
       {retitles && <p className="hint text-bad">{words.retitles}</p>}
       {result.dropped.map((reading, at) => (
@@ -55,7 +55,7 @@ export function DraftOutcome({ draft, onKeepSentence }: DraftOutcomeProps) {
 }
 
 /** Says that the entry was deleted or would be lost, or shows what a colleague wrote in the same place. */
-export function ObstacleNote({ obstacle, opened }: { obstacle: Obstacle | null; opened: OpenedEntry }) {
+export function ObstacleNote({ obstacle, opened }: { obstacle: SaveObstacle | null; opened: OpenedEntry }) {
   const words = useMessages(fieldFormWords)
   if (obstacle?.reason !== 'gone' && obstacle?.reason !== 'losesRow' && obstacle?.reason !== 'conflict')
     return null
@@ -63,7 +63,7 @@ export function ObstacleNote({ obstacle, opened }: { obstacle: Obstacle | null; 
     <div className="stack gap-1 fix-obstacle" role="alert" tabIndex={-1}>
       <p className="hint text-bad">{words[obstacle.reason]}</p>
       {obstacle.reason === 'conflict' && (
-        <MarkedText text={obstacle.theirs} marked={changedSpans(opened.entry.text, obstacle.theirs)} />
+        <MarkedSentences text={obstacle.theirs} marked={changedSpans(opened.entry.text, obstacle.theirs)} />
       )}
     </div>
   )

@@ -5,17 +5,17 @@ import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Field } from '../../ui/Field.tsx'
-import type { Changes, Draft } from './draft.ts'
+import type { FormChanges, EntryDraft } from './draft.ts'
 import { fieldFormWords } from './messages.ts'
 import { readingText } from './readingText.ts'
 
 type FieldReadingProps = {
-  draft: Draft
+  draft: EntryDraft
   name: FieldName
   /** The field's words as they are written. */
   written: string
-  changes: Changes
-  onChange: (name: keyof Changes, words: string) => void
+  changes: FormChanges
+  onChange: (name: keyof FormChanges, words: string) => void
 }
 
 /** Below a field: what its words are read as, and what the author may add to them. */

@@ -3,7 +3,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Checkbox, Field, Tile } from '../../ui/Field.tsx'
 import { fieldFormWords } from './messages.ts'
-import type { Offer } from './offers.ts'
+import type { FieldOffer } from './offers.ts'
 
 export type FieldRowProps = {
   /** What a request calls the field. */
@@ -13,7 +13,7 @@ export type FieldRowProps = {
   example: string
   /** Whole values, listed while typing. */
   choices?: readonly string[] | undefined
-  offers?: readonly Offer[] | undefined
+  offers?: readonly FieldOffer[] | undefined
   picker?: ReactNode
   error?: string | null
   disabled?: boolean

@@ -13,7 +13,7 @@ import { HeadingNotice } from '../../editor/months/HeadingNotice.tsx'
 import { readingAt } from '../../editor/readings/entryRefs.ts'
 import { type EntryRef, requestFix } from '../../editor/readings/fixRequest.ts'
 import { usePlanSelector } from '../../editor/readings/planStore.ts'
-import { typedWords } from '../../editor/readings/targetWords.ts'
+import { typedFieldWords } from '../../editor/readings/targetWords.ts'
 import { typedBlock, type TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { useKeyboardHeight } from '../../ui/useKeyboardHeight.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -85,7 +85,7 @@ function BlockFields({ editor, entry }: { editor: Editor; entry: EntryRef }) {
     const reading = readingAt(plan, entry)
     if (reading === undefined) return ''
     const read = FIELDS_OF[entry.kind].map(
-      (name) => typedWords(reading, name) ?? formatField(name, reading, plan.lang),
+      (name) => typedFieldWords(reading, name) ?? formatField(name, reading, plan.lang),
     )
     return list([...new Set([...read, reading.doubt ? doubt : ''].filter(Boolean))])
   })
@@ -177,7 +177,7 @@ export function FieldTools({ editor, LineButton }: Props) {
 }
 
 /** 插入 for an editor without the format bar. */
-export function AddMenu({ editor }: { editor: Editor }) {
+export function InsertMenu({ editor }: { editor: Editor }) {
   const words = { ...useMessages(editorWords), ...useMessages(toolbarWords) }
   return (
     <Menu

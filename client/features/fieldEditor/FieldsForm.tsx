@@ -13,15 +13,15 @@ import { PopoverClose } from '../../ui/Popover.tsx'
 import { RestoredHint } from '../../ui/RestoredHint.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
 import { useMemberNames } from '../../ui/useNames.ts'
-import { type Changes, draftBasisOf, draftNameOf, draftOf, typedWords } from './draft.ts'
+import { type FormChanges, draftBasisOf, draftNameOf, entryDraftOf, unsavedWords } from './draft.ts'
 import { DraftOutcome, ObstacleNote } from './DraftOutcome.tsx'
 import { FieldReading } from './FieldReading.tsx'
 import { FieldRow, type FieldRowProps } from './FieldRow.tsx'
 import { requestedField } from './fieldWords.ts'
 import { fieldFormWords } from './messages.ts'
-import { monthsIn, peopleOf, peopleOffers, toggleMonth } from './offers.ts'
+import { monthsOfDueWords, peopleOf, peopleOffers, toggleMonth } from './offers.ts'
 import type { OpenedEntry } from './openEntry.ts'
-import { type Obstacle, saveFields } from './saveFields.ts'
+import { type SaveObstacle, saveFields } from './saveFields.ts'
 
 /** Saves or discards what was typed, and closes the form. False if it stays open, because it needs an answer. */
 export type Leave = (discards?: boolean) => Promise<boolean>
@@ -34,7 +34,7 @@ type FieldsFormProps = {
   onClose: (isSaved: boolean) => void
 }
 
-type Typed = { changes: Changes; keepsSentence: boolean }
+type Typed = { changes: FormChanges; keepsSentence: boolean }
 
 /** The fields of a goal or an item. Each holds the words that the text has for it, or will have. */
 export function FieldsForm({ leaveRef, editor, opened, journal, onClose }: FieldsFormProps) {
@@ -51,20 +51,23 @@ export function FieldsForm({ leaveRef, editor, opened, journal, onClose }: Field
     name: `fields ${draftNameOf(opened)}`,
     label: words.draftLabels[kind],
     initial: { changes: {}, keepsSentence: false },
-    words: (typed) => typedWords(opened, typed.changes),
+    words: (typed) => unsavedWords(opened, typed.changes),
     basis: () => draftBasisOf(opened),
   })
   const { changes, keepsSentence } = kept.value
   const type = (change: Partial<Typed>): void => kept.update((typed) => ({ ...typed, ...change }))
-  const [obstacle, setObstacle] = useState<Obstacle | null>(null)
+  const [obstacle, setObstacle] = useState<SaveObstacle | null>(null)
   const form = useRef<HTMLFormElement>(null)
   /** One click may both leave the form and ask for another. */
   const saving = useRef<Promise<boolean> | null>(null)
-  const proposed = useMemo(() => draftOf(opened, changes, keepsSentence), [opened, changes, keepsSentence])
+  const proposed = useMemo(
+    () => entryDraftOf(opened, changes, keepsSentence),
+    [opened, changes, keepsSentence],
+  )
   const { lang } = proposed
   const own = fieldFormWords[lang]
 
-  const change = (name: keyof Changes, value: string): void => {
+  const change = (name: keyof FormChanges, value: string): void => {
     type({ changes: { ...changes, [name]: value } })
     if (obstacle?.reason !== 'conflict') setObstacle(null)
   }
@@ -107,7 +110,7 @@ export function FieldsForm({ leaveRef, editor, opened, journal, onClose }: Field
       isBeside
         ? change('month', changes.month === `${month}` ? '' : `${month}`)
         : change(name, toggleMonth(value, month, plan, lang))
-    const chosen = isBeside ? [Number(changes.month)] : monthsIn(value)
+    const chosen = isBeside ? [Number(changes.month)] : monthsOfDueWords(value)
     return {
       ...usual,
       picker: (isBeside || !usual) && <MonthButtons plan={plan} chosen={chosen} onPick={pick} />,

@@ -10,14 +10,14 @@ import { useMessages } from '../../i18n/messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { Popover, PopoverTitle } from '../../ui/Popover.tsx'
 import { FieldsForm, type Leave } from './FieldsForm.tsx'
-import { focusAfter, type Origin } from './focusAfter.ts'
+import { focusAfter, type FormOrigin } from './focusAfter.ts'
 import { fieldFormWords } from './messages.ts'
 import { openEntry } from './openEntry.ts'
 import './fieldsForm.css'
 
 type FieldsPopoverProps = {
   request: FixRequest
-  origin: Origin
+  origin: FormOrigin
   /** The plan in which the entry was clicked. */
   typed: TypedPlanState
   editor: Editor

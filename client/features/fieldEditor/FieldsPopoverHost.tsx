@@ -5,14 +5,14 @@ import { planStoreOf, useTypedPlan } from '../../editor/readings/planStore.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import type { Leave } from './FieldsForm.tsx'
-import { focusAfter, type Origin, originOf } from './focusAfter.ts'
+import { focusAfter, type FormOrigin, formOriginOf } from './focusAfter.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 
 const FieldsPopover = lazyDialog(async () => ({
   default: (await import('./FieldsPopover.tsx')).FieldsPopover,
 }))
 
-type Target = { request: FixRequest; origin: Origin; typed: TypedPlanState; serial: number }
+type Target = { request: FixRequest; origin: FormOrigin; typed: TypedPlanState; serial: number }
 
 type Props = { editor: Editor | null; journal: Journal }
 
@@ -27,7 +27,7 @@ export function FieldsPopoverHost({ editor, journal }: Props) {
   useEffect(() => {
     let serial = 0
     const open = async (request: FixRequest): Promise<void> => {
-      const origin = originOf(request.anchor)
+      const origin = formOriginOf(request.anchor)
       if (leave.current !== null && !(await leave.current())) return
       const store = planStoreOf(editor)
       store.flush()

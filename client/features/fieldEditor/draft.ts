@@ -2,7 +2,7 @@
 import type { FieldName } from '#shared/plan/fields/fields.ts'
 import { narrow } from '#shared/plan/numbering/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { type Entry, readingOf, withText } from '#shared/writing/fields/entry.ts'
+import { type Entry, readingOf, entryWithText } from '#shared/writing/fields/entry.ts'
 import {
   type BlockReading,
   doubtedField,
@@ -31,13 +31,13 @@ import { langFor } from '#shared/writing/fields/fieldWords.ts'
 import type { OpenedEntry } from './openEntry.ts'
 
 /** The words of the fields that the user changed. A `month` or a `total` is written beside words that give none. */
-export type Changes = Partial<Record<FieldName | 'what' | 'month' | 'total', string>>
+export type FormChanges = Partial<Record<FieldName | 'what' | 'month' | 'total', string>>
 
-export type Draft = {
+export type EntryDraft = {
   opened: OpenedEntry
   lang: Plan['lang']
   /** The changes as they are written. */
-  words: Changes
+  words: FormChanges
   /** The fields whose own words give no month or total, and are no complete answer either. */
   incomplete: FieldName[]
   /** 保留原句. */
@@ -77,7 +77,7 @@ function spell(opened: OpenedEntry, name: FieldName, typed: string, lang: Plan['
     const per = name === 'target' ? old.per : undefined
     const full = per !== undefined && /^[\d.,]+$/u.test(words) ? `${figure}/${per}` : figure
     // 见附件2 and USD 500 only look bare.
-    return valuesOf(opened, name, full) === null ? words : full
+    return valuesOfWords(opened, name, full) === null ? words : full
   }
   const [only = words, other] =
     name === 'due' && words !== '' ? spellTime(words, lang, opened.conventions) : []
@@ -85,7 +85,7 @@ function spell(opened: OpenedEntry, name: FieldName, typed: string, lang: Plan['
 }
 
 /** What a field's words mean; null if they are kept as words. */
-export const valuesOf = (
+export const valuesOfWords = (
   { kind, conventions }: OpenedEntry,
   name: FieldName,
   words: string,
@@ -94,7 +94,7 @@ export const valuesOf = (
 /** Whether words say when but leave the month open, so that a month adds to them: 第3周, 周六上午9:00. */
 function lacksMonth(opened: OpenedEntry, words: string): boolean {
   if (words === '' || isCompleteTime(words)) return false
-  const { months, deadline, recurrence } = valuesOf(opened, 'due', words) ?? {}
+  const { months, deadline, recurrence } = valuesOfWords(opened, 'due', words) ?? {}
   const { reading } = opened
   // A lunar date gets its month from the plan's year.
   if (months) return months.length === 0 && !(reading && 'months' in reading && reading.months.length > 0)
@@ -140,11 +140,11 @@ const isUnsettled = ({ reading, entry, typed }: OpenedEntry, name: FieldName, wo
 /** The part of a draft that needs no rewriting, for changes in bulk. */
 export function writtenWords(
   opened: OpenedEntry,
-  changes: Changes,
-): Pick<Draft, 'lang' | 'words' | 'incomplete'> {
+  changes: FormChanges,
+): Pick<EntryDraft, 'lang' | 'words' | 'incomplete'> {
   const { fields, sentence, typed } = opened
   const lang = langFor(changes.what ?? sentence, typed.plan)
-  const words: Changes = changes.what === undefined ? {} : { what: changes.what.trim() }
+  const words: FormChanges = changes.what === undefined ? {} : { what: changes.what.trim() }
   const incomplete: FieldName[] = []
   for (const field of fields) {
     const { name, shown, automatic } = field
@@ -154,7 +154,7 @@ export function writtenWords(
       words[name] = name === 'due' ? keepingWords(opened, shown, spelled, lang) : spelled
     }
     const written = words[name] ?? shown
-    const values = valuesOf(opened, name, written)
+    const values = valuesOfWords(opened, name, written)
     if (isOpenAnswer(written) || (values !== null && values.amount?.per === undefined)) continue
     incomplete.push(name)
     if (name === 'due' && changes.month) words.due = withMonth(written, Number(changes.month), lang)
@@ -166,14 +166,14 @@ export function writtenWords(
   return { lang, words, incomplete }
 }
 
-export function draftOf(opened: OpenedEntry, changes: Changes, keepsSentence = false): Draft {
+export function entryDraftOf(opened: OpenedEntry, changes: FormChanges, keepsSentence = false): EntryDraft {
   const { entry } = opened
   const { lang, words, incomplete } = writtenWords(opened, changes)
   const result = rewriteEntry(entry, words, lang, { keepsSentence, mayAnswer: !opened.adding })
-  const months = words.due === undefined ? undefined : valuesOf(opened, 'due', words.due)?.months
+  const months = words.due === undefined ? undefined : valuesOfWords(opened, 'due', words.due)?.months
   const reading = readInPlan(
     opened,
-    withText({ ...result.entry, months: months ?? entry.months }, result.text),
+    entryWithText({ ...result.entry, months: months ?? entry.months }, result.text),
   )
   return { opened, lang, words, incomplete, keepsSentence, result, reading }
 }
@@ -190,7 +190,7 @@ export const draftBasisOf = ({ entry, fields }: OpenedEntry): unknown => [
 ]
 
 /** What the author has typed, after the entry's words, to give back if it cannot be saved. */
-export function typedWords({ sentence }: OpenedEntry, changes: Changes): string {
+export function unsavedWords({ sentence }: OpenedEntry, changes: FormChanges): string {
   const { what = sentence, ...fields } = changes
   const values = Object.values(fields).filter((value) => value !== '')
   if (what === sentence && values.length === 0) return ''

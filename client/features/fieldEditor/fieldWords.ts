@@ -3,14 +3,14 @@ import type { FieldName } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { type EntryKind, type FieldValues, parseField } from '#shared/reading/reader/entries.ts'
 import { formatAmount, formatDeadline, formatMonths } from '#shared/reading/render/notes.ts'
-import { FIX_FIELDS, type FixField as RequestedField, LABELLED_AS } from '../../editor/readings/fixRequest.ts'
+import { FIX_FIELDS, type CorrectableField, LABELLED_AS } from '../../editor/readings/fixRequest.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { fieldFormWords } from './messages.ts'
 
 type Lang = Plan['lang']
 
 /** A field's name in requests and messages. */
-export const requestedField = (kind: EntryKind, name: FieldName): RequestedField =>
+export const requestedField = (kind: EntryKind, name: FieldName): CorrectableField =>
   FIX_FIELDS.find((field) => LABELLED_AS[field] === name && (field !== 'deadline' || kind === 'goal')) ??
   'figure'
 

@@ -3,9 +3,9 @@ import { type FixRequest, isFixTrigger } from '../../editor/readings/fixRequest.
 import { positionOf } from '../../editor/navigation/findBlock.ts'
 
 /** Where the form was opened. Saving may re-render that area and remove the anchor. */
-export type Origin = 'text' | 'table'
+export type FormOrigin = 'text' | 'table'
 
-export const originOf = (anchor: HTMLElement): Origin =>
+export const formOriginOf = (anchor: HTMLElement): FormOrigin =>
   anchor.closest('.tasks') !== null ? 'table' : 'text'
 
 /** The corrected field's chip, or else the first chip of its block. */
@@ -18,7 +18,7 @@ function findChip(request: FixRequest, editor: Editor): HTMLElement | null {
 }
 
 /** The element to focus when the form closes: its anchor, or the nearest replacement. */
-export function focusAfter(request: FixRequest, origin: Origin, editor: Editor): HTMLElement {
+export function focusAfter(request: FixRequest, origin: FormOrigin, editor: Editor): HTMLElement {
   const { anchor, block } = request
   // The fields beside a block lead back into its text.
   if (anchor.isConnected && anchor.tabIndex >= 0 && !anchor.closest('.block-fields')) return anchor

@@ -7,7 +7,7 @@ import { readingWords } from '../../i18n/readings.ts'
 import { formatField } from './fieldWords.ts'
 
 /** `words` are the field's after the click. */
-export type Offer = { label: string; isChosen: boolean; words: string }
+export type FieldOffer = { label: string; isChosen: boolean; words: string }
 
 const MAX_PEOPLE = 8
 
@@ -37,7 +37,7 @@ export function peopleOffers(
   lang: Plan['lang'],
   limit = MAX_PEOPLE,
   search = containing,
-): (Offer & { completes: boolean })[] {
+): (FieldOffer & { completes: boolean })[] {
   const names = namesIn(typed)
   const last = names.at(-1) ?? ''
   const matches = last === '' ? [] : search(people, last)
@@ -57,12 +57,12 @@ export function peopleOffers(
   })
 }
 
-export const monthsIn = (typed: string): readonly number[] =>
+export const monthsOfDueWords = (typed: string): readonly number[] =>
   parseField('monthlyItem', 'due', typed)?.months ?? []
 
 /** The field's words with one month added or taken out. */
 export function toggleMonth(typed: string, month: number, plan: Plan, lang: Plan['lang']): string {
-  const chosen = monthsIn(typed)
+  const chosen = monthsOfDueWords(typed)
   const months = monthOrder(plan).filter((one) => chosen.includes(one) !== (one === month))
   return formatField('due', { months }, lang)
 }

@@ -1,6 +1,6 @@
 /** A goal or an item as it was when its fields were opened. Every save is a change from that. */
 import { isCorrected } from '#shared/plan/decisions/correction.ts'
-import { type FieldName, isBlank } from '#shared/plan/fields/fields.ts'
+import { type FieldName, isBlankValue } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { budgetWords } from '#shared/reading/budget/total.ts'
 import { type Entry, entryIn, newEntry, readingOf, wordsOfField } from '#shared/writing/fields/entry.ts'
@@ -11,7 +11,7 @@ import { FIELDS_OF, type Reading } from '#shared/reading/reader/entries.ts'
 import { type Conventions, namesIn } from '#shared/reading/reader/values.ts'
 import { readingAt } from '../../editor/readings/entryRefs.ts'
 import type { EntryRef, NewEntry } from '../../editor/readings/fixRequest.ts'
-import { typedWords } from '../../editor/readings/targetWords.ts'
+import { typedFieldWords } from '../../editor/readings/targetWords.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { formatField } from './fieldWords.ts'
 
@@ -43,7 +43,7 @@ function shownInRow(entry: Entry, reading: Reading, name: FieldName, lang: Plan[
   return !words.includes('\n') && namesIn(words).join() === reading.owners.join() ? words : null
 }
 
-export function conventionsOf({ plan: { period }, text }: TypedPlanState): OpenedEntry['conventions'] {
+export function entryConventionsOf({ plan: { period }, text }: TypedPlanState): OpenedEntry['conventions'] {
   const [first, last] = [period.from?.slice(0, 4), period.to?.slice(0, 4)]
   return { ...text.conventions, year: first && first === last ? Number(first) : null }
 }
@@ -63,13 +63,13 @@ export function openEntry(typed: TypedPlanState, ref: EntryRef & { adding?: NewE
   const fields = FIELDS_OF[kind].map((name): OpenedField => {
     const wordsOf = (one: Reading | undefined): string =>
       wordsOfField(entry, name) ??
-      (one && (shownInRow(entry, one, name, lang) ?? typedWords(one, name))) ??
+      (one && (shownInRow(entry, one, name, lang) ?? typedFieldWords(one, name))) ??
       formatField(name, one ?? { months: [...entry.months] }, lang)
     const isFixed = reading !== undefined && isCorrected(reading, name)
     const shown = isFixed ? formatField(name, reading, lang) : wordsOf(reading)
     return {
       name,
-      shown: isBlank(shown) ? '' : shown,
+      shown: isBlankValue(shown) ? '' : shown,
       automatic: isFixed ? wordsOf(readingOf(entry)) : null,
     }
   })
@@ -79,7 +79,7 @@ export function openEntry(typed: TypedPlanState, ref: EntryRef & { adding?: NewE
     index,
     adding,
     typed,
-    conventions: conventionsOf(typed),
+    conventions: entryConventionsOf(typed),
     entry,
     reading,
     sentence,

@@ -1,11 +1,11 @@
 import type { FieldName } from '#shared/plan/fields/fields.ts'
 import type { Amount } from '#shared/plan/plan.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
-import { amountWords, type ReadingWords, targetWords } from '../../editor/readings/targetWords.ts'
+import { amountLabel, type ReadingWords, targetWords } from '../../editor/readings/targetWords.ts'
 import { currentLanguage, localeOf } from '../../i18n/language.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { exactFigure, readingWords } from '../../i18n/readings.ts'
-import { type Draft, valuesOf } from './draft.ts'
+import { type EntryDraft, valuesOfWords } from './draft.ts'
 import { formatField } from './fieldWords.ts'
 import { fieldFormWords } from './messages.ts'
 
@@ -15,7 +15,7 @@ export const exactWords = (): ReadingWords => ({
   figure: exactFigure,
 })
 
-export const sumText = (amount: Amount): string => amountWords(amount, exactWords())
+export const sumText = (amount: Amount): string => amountLabel(amount, exactWords())
 
 /** 2028年1月15日, or 2027年4月–2027年6月 for whole months. */
 function datesText(from: string | undefined, to: string): string {
@@ -31,14 +31,18 @@ function datesText(from: string | undefined, to: string): string {
 }
 
 /** What a field's words are read as: = 4,000元, 共36次, or that they are kept as words. */
-export function readingText({ opened, reading: entry }: Draft, name: FieldName, written: string): string {
+export function readingText(
+  { opened, reading: entry }: EntryDraft,
+  name: FieldName,
+  written: string,
+): string {
   const words = messagesNow(fieldFormWords)
-  const values = valuesOf(opened, name, written)
+  const values = valuesOfWords(opened, name, written)
   if (values === null) return words.keptAsWords
   const { amount, owners, recurrence, months = [] } = values
   if (owners) return `= ${owners.join(' | ')}`
   if (amount) {
-    const sum = amountWords(amount, exactWords())
+    const sum = amountLabel(amount, exactWords())
     if (amount.per === undefined) return `= ${sum}`
     // A price for each meeting of an item that repeats has a total.
     const [cost] = totalBudget({
@@ -47,7 +51,7 @@ export function readingText({ opened, reading: entry }: Draft, name: FieldName, 
       costs: [],
       monthly: entry && 'task' in entry ? [entry] : [],
     }).sums
-    return cost ? `= ${amountWords(cost.total, exactWords())}` : words.rate(sum)
+    return cost ? `= ${amountLabel(cost.total, exactWords())}` : words.rate(sum)
   }
   if (recurrence) {
     if (entry === undefined || !('expected' in entry) || recurrence.every === 'day') return ''

@@ -7,11 +7,11 @@ import type { EntryRef } from '#shared/writing/operations.ts'
 import { readingsIn } from '../../editor/readings/entryRefs.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import type { Engine } from '../../sync/merge/loadEngine.ts'
-import type { Changes, Draft } from './draft.ts'
+import type { FormChanges, EntryDraft } from './draft.ts'
 import { type OpenedEntry, openEntry } from './openEntry.ts'
 
 /** `theirs` is what colleagues wrote, if they changed a field or words that the author changed too. */
-type Rebased = { entry: EntryRef; changes: Changes; theirs: string | null }
+type Rebased = { entry: EntryRef; changes: FormChanges; theirs: string | null }
 
 export const isRewritten = ({ block, entry }: OpenedEntry, now: TypedPlanState | undefined): boolean =>
   now?.text.blocks.find(({ id }) => id === block)?.text !== entry.block.text
@@ -34,7 +34,7 @@ function locate(opened: OpenedEntry, now: TypedPlanState): EntryRef | null {
 
 /** Null if the entry is gone. `engine` is needed if both sides reworded it; in a conflict, the author's words win. */
 export function rebaseDraft(
-  { opened, words }: Draft,
+  { opened, words }: EntryDraft,
   typed: TypedPlanState,
   engine: Engine | null,
 ): Rebased | null {

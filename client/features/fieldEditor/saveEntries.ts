@@ -5,7 +5,7 @@ import { langFor } from '#shared/writing/fields/fieldWords.ts'
 import { runOperations } from '../../editor/commands/write.ts'
 import type { EntryRef } from '../../editor/readings/fixRequest.ts'
 import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
-import { type Changes, draftOf } from './draft.ts'
+import { type FormChanges, entryDraftOf } from './draft.ts'
 import { formatField } from './fieldWords.ts'
 import { replaceName } from './offers.ts'
 import { type OpenedEntry, openEntry } from './openEntry.ts'
@@ -15,12 +15,12 @@ import { operationOf } from './saveFields.ts'
 export function saveEntries(
   editor: Editor,
   refs: readonly EntryRef[],
-  changesFor: (opened: OpenedEntry) => Changes,
+  changesFor: (opened: OpenedEntry) => FormChanges,
 ): { written: EntryRef[]; unwritten: EntryRef[] } {
   const typed = typedPlanOf(editor.state)
   const drafts = refs.flatMap((ref) => {
     const opened = typed && openEntry(typed, ref)
-    return opened ? { ref, operation: operationOf(draftOf(opened, changesFor(opened))) } : []
+    return opened ? { ref, operation: operationOf(entryDraftOf(opened, changesFor(opened))) } : []
   })
   const refused = runOperations(
     editor,
@@ -31,7 +31,11 @@ export function saveEntries(
 }
 
 /** Renames one of an entry's owners. The other names and the separators stay as they were typed. */
-export function renamedOwner({ fields, sentence, typed }: OpenedEntry, from: string, to: string): Changes {
+export function renamedOwner(
+  { fields, sentence, typed }: OpenedEntry,
+  from: string,
+  to: string,
+): FormChanges {
   const shown = fields.find(({ name }) => name === 'owners')?.shown ?? ''
   const names = namesIn(shown)
   if (from === to || !names.includes(from)) return {}

@@ -1,23 +1,27 @@
 /** Saves a draft in one undo step. */
 import type { Editor } from '@tiptap/core'
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { Operation, Refusal, SetFields } from '#shared/writing/operations.ts'
+import type { Operation, OperationRefusal, SetFields } from '#shared/writing/operations.ts'
 import { runOperations } from '../../editor/commands/write.ts'
 import { cachedBlocks } from '../../editor/readings/blocks.ts'
 import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
 import { loadEngine } from '../../sync/merge/loadEngine.ts'
-import type { Draft } from './draft.ts'
+import type { EntryDraft } from './draft.ts'
 import { isRewritten, rebaseDraft } from './rebaseDraft.ts'
 
 /** Why nothing was saved. */
-export type Obstacle = { reason: Refusal } | { reason: 'conflict'; theirs: string }
+export type SaveObstacle = { reason: OperationRefusal } | { reason: 'conflict'; theirs: string }
 
 type SaveOptions = {
   /** The `theirs` of a conflict that the author has seen and decided for her own words. */
   overrides?: string | undefined
 }
 
-export const operationOf = ({ opened: { block, kind, index }, words, keepsSentence }: Draft): SetFields => ({
+export const operationOf = ({
+  opened: { block, kind, index },
+  words,
+  keepsSentence,
+}: EntryDraft): SetFields => ({
   type: 'set',
   entry: { block, kind, index },
   changes: words,
@@ -31,7 +35,7 @@ function blockAtCursor({ state }: Editor): BlockId | undefined {
 }
 
 /** Null means saved. */
-export function saveOperation(editor: Editor, operation: Operation): Obstacle | null {
+export function saveOperation(editor: Editor, operation: Operation): SaveObstacle | null {
   const reason = runOperations(editor, [operation]).get(0)
   return reason === undefined ? null : { reason }
 }
@@ -39,9 +43,9 @@ export function saveOperation(editor: Editor, operation: Operation): Obstacle | 
 /** Writes the draft's words into the text as it is now, which colleagues may have edited. Null means saved. */
 export async function saveFields(
   editor: Editor,
-  draft: Draft,
+  draft: EntryDraft,
   { overrides }: SaveOptions = {},
-): Promise<Obstacle | null> {
+): Promise<SaveObstacle | null> {
   const { opened, words } = draft
   const { block, kind, adding } = opened
   if (adding) {

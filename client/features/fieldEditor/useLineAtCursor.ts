@@ -5,7 +5,7 @@ import { type Reading, valueSpans } from '#shared/reading/reader/entries.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { blockAtCursor } from '../../editor/commands/passages.ts'
 import { inlineText } from '../../editor/commands/replaceText.ts'
-import { refOf, shownReadings } from '../../editor/readings/entryRefs.ts'
+import { entryRefOf, shownReadings } from '../../editor/readings/entryRefs.ts'
 import type { EntryRef } from '../../editor/readings/fixRequest.ts'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
 
@@ -26,7 +26,7 @@ function entryAtCursor(editor: Editor): EntryRef | null {
   }
   // The goals of one clause start together, so the figure at the cursor tells them apart.
   const reading = (candidates.length > 1 && candidates.find(hasCursor)) || candidates[0]
-  if (reading !== undefined) return refOf(reading, readings)
+  if (reading !== undefined) return entryRefOf(reading, readings)
   const kind = (['goal', 'monthlyItem'] as const).find((one) => node.type.name === NODES[one])
   return kind === undefined ? null : { block, kind, index: 0 }
 }

@@ -1,8 +1,8 @@
-import type { Change } from '#shared/plan/compare/difference.ts'
+import type { BlockDifference } from '#shared/plan/compare/difference.ts'
 import { endOfText, startOfText } from '#shared/plan/compare/splitTokens.ts'
 import { redlineOf } from '#shared/plan/compare/wordDifference.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'
-import type { Change as Part } from '#shared/text/merge/storedChange.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import type { ChangeAuthors, Deletion } from '#shared/wire/history.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
@@ -14,7 +14,7 @@ import { deletionWords } from './deletionMessages.ts'
 import './history.css'
 
 /** Deleted blocks form a run, and so do blocks that were only moved. */
-function runKind(change: Change | undefined): 'removed' | 'moved' | null {
+function runKind(change: BlockDifference | undefined): 'removed' | 'moved' | null {
   if (change?.kind === 'removed') return 'removed'
   return change?.kind === 'changed' && change.moved && change.before.text === change.after.text
     ? 'moved'
@@ -22,9 +22,11 @@ function runKind(change: Change | undefined): 'removed' | 'moved' | null {
 }
 
 /** Runs of adjacent deleted or moved blocks, such as a section, by their first change. `changes` is a whole diff. */
-export function runsOf(changes: readonly Change[]): Map<Change, Change[]> {
-  const runs = new Map<Change, Change[]>()
-  let run: Change[] = []
+export function adjacentChangeRuns(
+  changes: readonly BlockDifference[],
+): Map<BlockDifference, BlockDifference[]> {
+  const runs = new Map<BlockDifference, BlockDifference[]>()
+  let run: BlockDifference[] = []
   for (const change of changes) {
     const kind = runKind(change)
     if (kind !== null && kind === runKind(run[0])) run.push(change)
@@ -34,23 +36,23 @@ export function runsOf(changes: readonly Change[]): Map<Change, Change[]> {
 }
 
 type ChangeFooterProps = {
-  change: Change
+  change: BlockDifference
   authors: ChangeAuthors | undefined
   /** How a deleted block last stood, if not as the diff shows it. */
   last: Deletion | undefined
   /** The run that starts with this change. */
-  run: readonly Change[] | undefined
+  run: readonly BlockDifference[] | undefined
   /** What restores each of its edited clauses. */
-  parts: readonly Part[] | undefined
+  parts: readonly StoredChange[] | undefined
   /** Null if the text is read-only. */
-  onRestore: ((changes: readonly Change[], part?: Part) => void) | null
+  onRestore: ((changes: readonly BlockDifference[], part?: StoredChange) => void) | null
 }
 
 /** Unchanged characters shown on each side of a clause's edits. */
 const AROUND = 6
 
 /** The edits that a part takes back, as the diff above shows them. */
-function PartText({ part: { from, to } }: { part: Part }) {
+function PartText({ part: { from, to } }: { part: StoredChange }) {
   const pieces = redlineOf(describe(to), describe(from))
   const shortened = pieces.map(({ kind, text }, index) => {
     if (kind !== 'same') return { kind, text }
@@ -71,7 +73,7 @@ export function ChangeFooter({ change, authors, last, run = [], parts = [], onRe
     return names.length === 0 ? [] : words[action](list(names))
   })
   // The second click of a double click would land on the next change.
-  const button = (label: string, changes: readonly Change[], part?: Part) => (
+  const button = (label: string, changes: readonly BlockDifference[], part?: StoredChange) => (
     <Button small onClick={({ detail }) => detail < 2 && onRestore?.(changes, part)}>
       {label}
     </Button>

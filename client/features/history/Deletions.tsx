@@ -13,7 +13,7 @@ import { useTask } from '../../ui/useTask.ts'
 import { authorWords } from './authorMessages.ts'
 import { DeletionEntry } from './DeletionEntry.tsx'
 import { deletionWords } from './deletionMessages.ts'
-import { listDeletions, restoreDeletions } from './deletions.ts'
+import { fetchDeletions, restoreDeletions } from './deletions.ts'
 import { POLLING } from './versions.ts'
 
 /** Few at first, so that the versions below stay in reach. */
@@ -40,7 +40,7 @@ export function Deletions({ session, editor, now, onDone, onChoose }: DeletionsP
   const { data, error, isLoading, mutate } = useServerData(
     `deletions ${count} ${query}`,
     // One more shows whether there are earlier ones.
-    () => listDeletions(session, { query, limit: Math.min(count + 1, MAX_DELETIONS) }),
+    () => fetchDeletions(session, { query, limit: Math.min(count + 1, MAX_DELETIONS) }),
     { ...POLLING, keepPreviousData: true },
   )
   const task = useTask()
@@ -51,7 +51,7 @@ export function Deletions({ session, editor, now, onDone, onChoose }: DeletionsP
     chosen: readonly DeletedPassage[],
   ): Promise<void> => {
     // A colleague may have restored them since the list was loaded.
-    const latest = await listDeletions(session, { seq, limit: 1 })
+    const latest = await fetchDeletions(session, { seq, limit: 1 })
     const isChosen = ({ index, from }: DeletedPassage): boolean =>
       chosen.some((one) => one.index === index && one.from === from)
     const open = latest

@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { useEffect, useRef, useState } from 'react'
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { VersionRow } from '#shared/wire/history.ts'
-import { listVersions, POLLING, saveVersion, whenSaved } from './versions.ts'
+import { fetchVersions, POLLING, requestSaveVersion, whenSaved } from './versions.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { historyWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -12,7 +12,7 @@ import { useMe } from '../../ui/useMe.ts'
 import { Button } from '../../ui/Button.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { formatDay, formatTime, formatReason, formatWriters } from './versionLabels.ts'
+import { formatVersionDay, formatClockTime, formatReason, formatWriters } from './versionLabels.ts'
 import { Deletions } from './Deletions.tsx'
 import { NameVersion } from './NameVersion.tsx'
 import { VersionView } from './VersionView.tsx'
@@ -22,7 +22,7 @@ import './history.css'
 type Versions = { rows: readonly VersionRow[] | null; error: unknown; reload: () => void }
 
 function useVersions(plan: PlanId): Versions {
-  const { data, error, mutate } = useServerData(`versions ${plan}`, () => listVersions(plan), POLLING)
+  const { data, error, mutate } = useServerData(`versions ${plan}`, () => fetchVersions(plan), POLLING)
   return { rows: data ?? null, error: error ?? null, reload: () => void mutate() }
 }
 
@@ -38,14 +38,14 @@ function VersionList({ rows, now, onChoose }: VersionListProps) {
   return (
     <section className="stack history-list" aria-label={words.list}>
       <p className="hint">{words.times}</p>
-      {[...Map.groupBy(rows, ({ at }) => formatDay(at, now))].map(([day, versions]) => (
+      {[...Map.groupBy(rows, ({ at }) => formatVersionDay(at, now))].map(([day, versions]) => (
         <section key={day} aria-label={day}>
           <h2 className="soft">{day}</h2>
           <ul className="list box divided">
             {versions.map((row) => (
               <li key={row.seq}>
                 <button type="button" data-version={row.seq} onClick={() => onChoose(row)}>
-                  <span>{formatTime(row.at)}</span>
+                  <span>{formatClockTime(row.at)}</span>
                   <span>
                     {row.name !== null && <strong>{row.name}</strong>}
                     <span>{formatReason(row)}</span>
@@ -103,7 +103,7 @@ export function HistoryPanel({ session, typed, editor, editable }: HistoryPanelP
   }
   const name = async (versionName: string, row: VersionRow | null): Promise<void> => {
     if (row === null) await whenSaved(session)
-    const saved = await saveVersion(me, session.plan, {
+    const saved = await requestSaveVersion(me, session.plan, {
       kind: 'named',
       name: versionName,
       ...(row === null ? {} : { seq: row.seq }),

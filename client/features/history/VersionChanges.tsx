@@ -9,7 +9,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
 import { fieldChanges } from '../fieldChanges/fieldChanges.ts'
-import { Changes } from './Changes.tsx'
+import { ChangeList } from './ChangeList.tsx'
 import { compareTexts } from './compareTexts.ts'
 import { historyWords } from './messages.ts'
 import { useChangeFooters } from './useChangeFooters.tsx'
@@ -62,7 +62,7 @@ export function VersionChanges({ session, version, seq, blocks, editor }: Versio
       <Button small aria-pressed={showAll} onClick={() => setShowAll(!showAll)}>
         {words.whole}
       </Button>
-      <Changes changes={changes} fieldsOf={fieldsOf} showAll={showAll} footer={footer} />
+      <ChangeList changes={changes} fieldsOf={fieldsOf} showAll={showAll} footer={footer} />
     </>
   )
 }

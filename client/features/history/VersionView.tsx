@@ -3,7 +3,7 @@ import { type RefObject, useEffect, useRef, useState } from 'react'
 
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { VersionRow } from '#shared/wire/history.ts'
-import { openVersion, saveVersion, whenSaved } from './versions.ts'
+import { openVersion, requestSaveVersion, whenSaved } from './versions.ts'
 import { restoreText } from '../../editor/yjs/restoreText.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { historyWords } from './messages.ts'
@@ -57,7 +57,7 @@ export function VersionView(props: VersionViewProps) {
   const restore = async (): Promise<void> => {
     if (editor === null || versionDoc === null) return
     await whenSaved(session)
-    await saveVersion(me, session.plan, { kind: 'restore' })
+    await requestSaveVersion(me, session.plan, { kind: 'restore' })
     restoreText(editor, session.doc, versionDoc)
     onRestored()
   }

@@ -1,6 +1,6 @@
 import type * as Y from 'yjs'
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { difference, type Change, ownShape } from '#shared/plan/compare/difference.ts'
+import { difference, type BlockDifference, ownShape } from '#shared/plan/compare/difference.ts'
 import { shiftedIds } from '#shared/plan/numbering/listLines.ts'
 import { rebuiltBlocks } from '#shared/text/rebuiltBlocks.ts'
 
@@ -15,7 +15,7 @@ export function compareTexts(
   after: readonly Block[],
   doc: Y.Doc,
   since: Uint8Array,
-): Change[] {
+): BlockDifference[] {
   const rebuilt = rebuiltBlocks(doc, since)
   const headings = [before, after].map((blocks) => new Set(blocks.map(headingOf)))
   const shifted = shiftedIds(before, after)

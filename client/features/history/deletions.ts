@@ -8,7 +8,7 @@ import type { PlanSession } from '../../sync/planSession.ts'
 import { openVersion, whenSaved } from './versions.ts'
 
 /** The latest deletions, newest first. They include this device's. */
-export async function listDeletions(session: PlanSession, body: DeletionQuery): Promise<Deletion[]> {
+export async function fetchDeletions(session: PlanSession, body: DeletionQuery): Promise<Deletion[]> {
   if (session.facts.get().connected) await whenSaved(session)
   return call(versionApi.deletions, { params: { plan: session.plan }, body })
 }

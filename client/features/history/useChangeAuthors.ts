@@ -9,7 +9,7 @@ import {
 } from '#shared/wire/history.ts'
 import { versionApi } from '#shared/wire/routes/versions.ts'
 import { call } from '../../api/call.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { useServerData } from '../../ui/useServerData.ts'
@@ -50,7 +50,7 @@ export function useChangeAuthors(
     trace,
     { keepPreviousData: true, compare: Object.is },
   )
-  const isRefused = error instanceof ApiError && error.code === 'not-allowed'
+  const isRefused = error instanceof ResponseError && error.code === 'not-allowed'
   return {
     authorsOf: (change) => data?.get(JSON.stringify(change)),
     hasFailed: error !== undefined && !isRefused,

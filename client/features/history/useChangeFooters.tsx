@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { type ReactNode, useMemo, useRef, useState } from 'react'
 import type * as Y from 'yjs'
-import type { Change } from '#shared/plan/compare/difference.ts'
+import type { BlockDifference } from '#shared/plan/compare/difference.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { applyToPlan } from '#shared/writing/merge/applyToPlan.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'
@@ -9,7 +9,7 @@ import { withoutRenumbering } from '#shared/text/merge/merging/listNumbers.ts'
 import { ownText } from '#shared/text/merge/node.ts'
 import { hasId } from '#shared/text/merge/outline.ts'
 import { restoringChanges } from '#shared/text/merge/applying/restore.ts'
-import type { Change as Part } from '#shared/text/merge/storedChange.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { editDirectly } from '../../editor/yjs/editDirectly.ts'
@@ -19,7 +19,7 @@ import { Button } from '../../ui/Button.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useTask } from '../../ui/useTask.ts'
 import { authorWords } from './authorMessages.ts'
-import { ChangeFooter, runsOf } from './ChangeFooter.tsx'
+import { ChangeFooter, adjacentChangeRuns } from './ChangeFooter.tsx'
 import { restoreDeletions } from './deletions.ts'
 import { tracedChange } from './tracedChange.ts'
 import { type Since, useChangeAuthors } from './useChangeAuthors.ts'
@@ -31,7 +31,7 @@ import { type LastWordingOf, useLastWordings } from './useLastWordings.ts'
  */
 type RestoreOutcome = 'restored' | 'changed' | 'contested' | 'missing'
 /** Entries of the diff, or one `part` of them. `force` restores them although that is contested. */
-type Request = { chosen: readonly Change[]; part?: Part | undefined; force?: boolean }
+type Request = { chosen: readonly BlockDifference[]; part?: StoredChange | undefined; force?: boolean }
 
 /** Dividing costs a few merges for each block. The others are divided once these are restored. */
 const MAX_DIVIDED = 40
@@ -45,7 +45,7 @@ function restoreChanges(
   lastWordingOf: LastWordingOf,
 ): RestoreOutcome {
   const texts = new Map(blocksWithImages(doc).map(({ id, text }) => [id, text]))
-  const isOutdated = (change: Change): boolean =>
+  const isOutdated = (change: BlockDifference): boolean =>
     change.kind === 'removed' ? texts.has(change.before.id) : texts.get(change.after.id) !== change.after.text
   if (chosen.some(isOutdated)) return 'changed'
   const shown = chosen.filter((change) => lastWordingOf(change) === undefined)
@@ -65,7 +65,11 @@ function restoreChanges(
 }
 
 /** For a block with edits in several clauses, the change that restores each. */
-function partsOf(earlier: Y.Doc, doc: Y.Doc, changes: readonly Change[]): Map<Change, Part[]> {
+function partsOf(
+  earlier: Y.Doc,
+  doc: Y.Doc,
+  changes: readonly BlockDifference[],
+): Map<BlockDifference, StoredChange[]> {
   const edited = changes
     .flatMap((change) =>
       change.kind === 'changed' && change.pieces.filter(({ kind }) => kind !== 'same').length > 1
@@ -90,7 +94,7 @@ function partsOf(earlier: Y.Doc, doc: Y.Doc, changes: readonly Change[]): Map<Ch
 }
 
 /** Paragraphs whose typed number only follows from another change, so that there is nothing to restore. */
-function renumberedOf(earlier: Y.Doc, doc: Y.Doc, changes: readonly Change[]): Set<Change> {
+function renumberedOf(earlier: Y.Doc, doc: Y.Doc, changes: readonly BlockDifference[]): Set<BlockDifference> {
   const body = withoutRenumbering(readTree(doc).body, readTree(earlier).body)
   const texts = new Map(body.map((node) => [node.attrs['id'], ownText(node)]))
   return new Set(
@@ -109,7 +113,7 @@ type Options = {
   /** Null if the text is read-only. */
   editor: Editor | null
   /** The whole diff from the earlier text. */
-  changes: readonly Change[]
+  changes: readonly BlockDifference[]
   earlier: Y.Doc
   since: Since
   /** The diff is out of date. */
@@ -118,12 +122,12 @@ type Options = {
 
 /** The authors and 恢复这处 for each change of a diff, and the status line that goes above it. */
 export function useChangeFooters({ session, editor, changes, earlier, since, onRestore }: Options): {
-  footer: (change: Change) => ReactNode
+  footer: (change: BlockDifference) => ReactNode
   status: ReactNode
 } {
   const words = useMessages(authorWords)
   const traced = useMemo(() => changes.filter(({ kind }) => kind !== 'same').map(tracedChange), [changes])
-  const runs = useMemo(() => runsOf(changes), [changes])
+  const runs = useMemo(() => adjacentChangeRuns(changes), [changes])
   const parts = useMemo(
     () => partsOf(earlier, session.doc, editor ? changes : []),
     [earlier, session.doc, editor, changes],
@@ -148,7 +152,7 @@ export function useChangeFooters({ session, editor, changes, earlier, since, onR
     // The button goes with its change. A failure is brought into view.
     line.current?.focus({ preventScroll: result === 'restored' })
   }
-  const restore = (chosen: readonly Change[], part?: Part, force = false): void => {
+  const restore = (chosen: readonly BlockDifference[], part?: StoredChange, force = false): void => {
     if (editor !== null) task.run(() => write(editor, { chosen, part, force }))
   }
   return {

@@ -10,7 +10,7 @@ const MAX_NAMES = 3
 const day = (time: number): string => new Date(time).toDateString()
 
 /** The day of a version as a heading: today, yesterday, or the date. */
-export function formatDay(at: number, now: number): string {
+export function formatVersionDay(at: number, now: number): string {
   const words = messagesNow(historyWords)
   if (day(at) === day(now)) return words.today
   const yesterday = new Date(now)
@@ -25,11 +25,12 @@ export function formatDay(at: number, now: number): string {
 }
 
 /** For example 14:05. */
-export const formatTime = (at: number): string =>
+export const formatClockTime = (at: number): string =>
   new Date(at).toLocaleTimeString(localeOf(), { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' })
 
 /** For example 今天 14:05. */
-export const formatDateTime = (at: number, now: number): string => `${formatDay(at, now)} ${formatTime(at)}`
+export const formatDateTime = (at: number, now: number): string =>
+  `${formatVersionDay(at, now)} ${formatClockTime(at)}`
 
 /** Why a version was saved, and by whom. */
 export function formatReason({ kind, author }: VersionRow): string {

@@ -3,7 +3,7 @@ import * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { KeepVersionBody, VersionRow } from '#shared/wire/history.ts'
 import { versionApi } from '#shared/wire/routes/versions.ts'
-import type { Owner, PlanSession } from '../../sync/planSession.ts'
+import type { CopyOwner, PlanSession } from '../../sync/planSession.ts'
 import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
@@ -19,7 +19,7 @@ export const POLLING = {
 } satisfies SWRConfiguration
 
 /** A plan's versions, newest first. */
-export const listVersions = (plan: PlanId): Promise<VersionRow[]> =>
+export const fetchVersions = (plan: PlanId): Promise<VersionRow[]> =>
   call(versionApi.list, { params: { plan } })
 
 /** Loads the text at a log position into a detached document. */
@@ -34,7 +34,7 @@ export async function openVersion(plan: PlanId, seq: number): Promise<Y.Doc> {
 }
 
 /** Saves the server's current text as a version, or names an existing one. */
-export const saveVersion = (me: Owner, plan: PlanId, body: KeepVersionBody): Promise<VersionRow> =>
+export const requestSaveVersion = (me: CopyOwner, plan: PlanId, body: KeepVersionBody): Promise<VersionRow> =>
   call(versionApi.save, { params: { plan }, body, from: me.user.id })
 
 /** Resolves when the server has acknowledged all local edits. Throws NetworkError when offline. */
@@ -53,10 +53,12 @@ export function whenSaved({ facts }: PlanSession): Promise<void> {
 }
 
 /** Saves a version before an import. Best effort, because an import only adds text and can be undone. */
-export async function saveBeforeImport(me: Owner, { plan, facts }: PlanSession): Promise<void> {
+export async function saveBeforeImport(me: CopyOwner, { plan, facts }: PlanSession): Promise<void> {
   if (!facts.get().connected) return
   await withTimeout(
-    saveVersion(me, plan, { kind: 'import' }).catch((cause: unknown) => console.warn('history:', cause)),
+    requestSaveVersion(me, plan, { kind: 'import' }).catch((cause: unknown) =>
+      console.warn('history:', cause),
+    ),
     null,
   )
 }

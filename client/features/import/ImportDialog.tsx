@@ -9,8 +9,8 @@ import { importWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
 import { OriginOffer } from './wordReview/OriginOffer.tsx'
-import { ImportOutcome, ImportOutline, type Outcome } from './ImportOutcome.tsx'
-import { type Imported, type ImportSource, readImport } from './readImport.ts'
+import { ImportOutcome, ImportOutline, type ImportState } from './ImportOutcome.tsx'
+import { type Imported, type ImportSource, readImportSource } from './readImportSource.ts'
 import { RemovedClutter } from './RemovedClutter.tsx'
 import { joinWords } from '../../lib/joinWords.ts'
 import { navigate } from '../../lib/router.ts'
@@ -74,7 +74,7 @@ const EMPTY_SOURCE = pasted('')
 const MAX_PASTE_LENGTH = MAX_IMPORT_BYTES
 const DEBOUNCE_MS = 200
 
-type Problem = Extract<Outcome, { kind: 'problem' }>['why']
+type Problem = Extract<ImportState, { kind: 'problem' }>['why']
 type FormProps = ImportDialogProps & { typed: FormDraft<string> }
 
 function ImportForm({ plan, isLastYears = false, typed, onClose, onImport, places = [] }: FormProps) {
@@ -86,7 +86,7 @@ function ImportForm({ plan, isLastYears = false, typed, onClose, onImport, place
     setGiven(next)
     typed.set(next.kind === 'text' ? next.text : '')
   }
-  const [outcome, setOutcome] = useState<Outcome>({ kind: 'none' })
+  const [outcome, setOutcome] = useState<ImportState>({ kind: 'none' })
   const [place, setPlace] = useState<ImportPlace>(places[0] ?? 'new')
   const [chosen, setChosen] = useState<readonly ReadPart[]>([])
   const [clutter, setClutter] = useState<readonly string[]>([])
@@ -108,7 +108,7 @@ function ImportForm({ plan, isLastYears = false, typed, onClose, onImport, place
     const timer = setTimeout(
       () => {
         setOutcome({ kind: source.kind === 'file' ? 'opening' : 'reading' })
-        readImport(source, abort.signal, () => setOutcome({ kind: 'reading' })).then(
+        readImportSource(source, abort.signal, () => setOutcome({ kind: 'reading' })).then(
           (result) => {
             if (abort.signal.aborted) return
             if (result.ok) {

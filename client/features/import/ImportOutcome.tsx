@@ -73,7 +73,7 @@ function outlineOf(blocks: readonly Block[], plan: Plan): OutlineRow[] {
 }
 
 /** The state of reading an import source. */
-export type Outcome =
+export type ImportState =
   | { kind: 'none' }
   | { kind: 'opening' | 'reading' }
   | { kind: 'read'; read: ReadParts }
@@ -82,7 +82,7 @@ export type Outcome =
 type SelectionProps = { chosen: readonly ReadPart[]; onChoose: (chosen: readonly ReadPart[]) => void }
 
 type Props = SelectionProps & {
-  outcome: Outcome
+  outcome: ImportState
   onChange: (read: ReadParts) => void
   onStop: (() => void) | null
 }
@@ -180,7 +180,7 @@ function PartPicker({ parts, chosen, onChoose, onReplace }: PartPickerProps) {
 }
 
 /** A single plan's outline. It comes last in the dialog, because it would push the options out of view. */
-export function ImportOutline({ outcome }: { outcome: Outcome }) {
+export function ImportOutline({ outcome }: { outcome: ImportState }) {
   const words = useMessages(importWords)
   const [read, second] = outcome.kind === 'read' ? outcome.read.parts : []
   if (read === undefined || second !== undefined) return null

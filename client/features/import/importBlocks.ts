@@ -11,7 +11,7 @@ import { newBlockId } from '../../editor/schema/ids.ts'
 import { insertBlocks, canInsertBlocks } from '../../editor/paste/insertBlocks.ts'
 import { bindingOf } from '../../editor/yjs/binding.ts'
 import type { ImportPlace } from './ImportDialog.tsx'
-import type { Imported } from './readImport.ts'
+import type { Imported } from './readImportSource.ts'
 
 /** The destinations for an import into the open plan. A blank plan needs no choice. */
 export const importPlaces = (editor: Editor, mayCreate: boolean): ImportPlace[] =>

@@ -3,11 +3,11 @@ import { textWithTables } from '#shared/reading/inputs/formats/delimited.ts'
 import { readInput } from '#shared/reading/inputs/formats/readInput.ts'
 import { readParts } from '#shared/writing/import/readParts.ts'
 import { newBlockId } from '../../editor/schema/ids.ts'
-import type { ImportSource, ImportResult } from './readImport.ts'
+import type { ImportSource, SourceReadResult } from './readImportSource.ts'
 
-const post = (message: ImportResult | 'opened'): void => self.postMessage(message, { transfer: [] })
+const post = (message: SourceReadResult | 'opened'): void => self.postMessage(message, { transfer: [] })
 
-async function read(source: ImportSource): Promise<ImportResult> {
+async function read(source: ImportSource): Promise<SourceReadResult> {
   const file =
     source.kind === 'text'
       ? textWithTables(source.text)
@@ -21,7 +21,7 @@ async function read(source: ImportSource): Promise<ImportResult> {
   }
 }
 
-/** The worker side of readImport.ts. */
+/** The worker side of readImportSource.ts. */
 self.addEventListener('message', ({ data }: MessageEvent<ImportSource>) => {
   read(data).then(post, (cause: unknown) => {
     console.error('reading an import failed', cause)

@@ -1,7 +1,7 @@
 import type { Extensions } from '@tiptap/core'
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import { PlanPaste } from '../../editor/paste/planPaste.ts'
-import type { ReadText } from '../../editor/paste/readText.ts'
+import type { PastedPlan } from '../../editor/paste/readPastedText.ts'
 import { needsReview } from '#shared/questions/questions.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
@@ -15,7 +15,7 @@ type PasteNoteState = {
   /** Closes this note, unless a newer one has replaced it. */
   dropNote: (closed: PasteResult) => void
   /** Opens the task table if the text leaves anything to decide, and returns whether it did. */
-  noteRead: (read: ReadText, isFirst: boolean) => boolean
+  noteRead: (read: PastedPlan, isFirst: boolean) => boolean
   /** The editor extensions that read pasted text. */
   pasting: Extensions
 }
@@ -34,7 +34,7 @@ export function usePasteNote(session: PlanSession, stage: Stage): PasteNoteState
     [],
   )
   const noteRead = useCallback(
-    ({ front, plan, blocks, clutter = [] }: ReadText, isFirst: boolean) => {
+    ({ front, plan, blocks, clutter = [] }: PastedPlan, isFirst: boolean) => {
       // The first text decides how the plan is numbered. Where its fields print is part of the undo step.
       if (isFirst) writeFront(session.doc, { ...front, fields: undefined })
       // A summary has no table, and its tab would end 会议模式.

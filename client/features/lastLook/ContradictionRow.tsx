@@ -7,7 +7,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import { contradictionText } from '../check/contradictions.ts'
 import { findingWords } from '../check/messages.ts'
 import { lastLookWords } from './messages.ts'
-import { excerpt, Row } from './Row.tsx'
+import { lastLookExcerpt, LastLookRow } from './LastLookRow.tsx'
 
 type Props = {
   contradictions: readonly Contradiction[]
@@ -23,7 +23,7 @@ export function ContradictionRow({ contradictions, editor, onGo, edit }: Props) 
   const [one] = contradictions
   if (one === undefined) return null
   return (
-    <Row
+    <LastLookRow
       more={contradictions.length - 1}
       tone="warn"
       action={{ name: words.reword, run: () => onGo(one.block) }}
@@ -36,7 +36,7 @@ export function ContradictionRow({ contradictions, editor, onGo, edit }: Props) 
           : undefined
       }
     >
-      {quoting(contradictionText(one), excerpt(withoutLabelled(one.quote)))}
-    </Row>
+      {quoting(contradictionText(one), lastLookExcerpt(withoutLabelled(one.quote)))}
+    </LastLookRow>
   )
 }

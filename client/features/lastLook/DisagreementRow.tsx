@@ -8,7 +8,7 @@ import { passagesOfDoc } from '#shared/text/passages.ts'
 import { disagreementWords } from '../../i18n/disagreements.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { lastLookWords } from './messages.ts'
-import { excerpt, Row } from './Row.tsx'
+import { lastLookExcerpt, LastLookRow } from './LastLookRow.tsx'
 
 type Props = {
   doc: Y.Doc
@@ -32,8 +32,9 @@ export function DisagreementRow({ doc, disagreements, onGo, onPanel }: Props) {
     else onPanel('comments')
   }
   return (
-    <Row tone="warn" more={disagreements.length - 1} action={{ name: words.edit, run }}>
-      {words.suggested(excerpt(before), excerpt(after)) + disagrees[text](report.decisions[decision])}
-    </Row>
+    <LastLookRow tone="warn" more={disagreements.length - 1} action={{ name: words.edit, run }}>
+      {words.suggested(lastLookExcerpt(before), lastLookExcerpt(after)) +
+        disagrees[text](report.decisions[decision])}
+    </LastLookRow>
   )
 }

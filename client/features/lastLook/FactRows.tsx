@@ -5,7 +5,7 @@ import { proofMessage } from '#shared/reading/proofreading/words.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { lastLookWords } from './messages.ts'
-import { excerpt, Row } from './Row.tsx'
+import { lastLookExcerpt, LastLookRow } from './LastLookRow.tsx'
 
 type Props = { facts: TextReview['facts']; onGo: (block: BlockId) => void }
 
@@ -19,16 +19,16 @@ export function FactRows({ facts, onGo }: Props) {
     const message =
       'places' in first
         ? proofMessage(first, language)
-        : words.quoting(FINDING_TITLES[language][first.kind](rest.length + 1), excerpt(first.quote))
+        : words.quoting(FINDING_TITLES[language][first.kind](rest.length + 1), lastLookExcerpt(first.quote))
     return (
-      <Row
+      <LastLookRow
         key={key}
         tone="warn"
         more={'places' in first ? rest.length : 0}
         action={{ name: words.verify, run: () => onGo(first.block) }}
       >
         {message}
-      </Row>
+      </LastLookRow>
     )
   })
 }

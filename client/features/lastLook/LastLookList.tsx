@@ -6,7 +6,7 @@ import { fixPlaces } from '../../editor/commands/fixPlaces.ts'
 import { setPlanTitle } from '../../editor/commands/title.ts'
 import { removeClutter } from '../../editor/paste/removeClutter.ts'
 import { asOneUndo } from '../../editor/yjs/undo.ts'
-import { formatDate, formatMonth, formatTime } from '../../i18n/dates.ts'
+import { formatScreenDate, formatMonth, formatTime } from '../../i18n/dates.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
@@ -23,7 +23,7 @@ import { DisagreementRow } from './DisagreementRow.tsx'
 import { FactRows } from './FactRows.tsx'
 import { lastLookWords } from './messages.ts'
 import { Preview } from './Preview.tsx'
-import { excerpt, Row } from './Row.tsx'
+import { lastLookExcerpt, LastLookRow } from './LastLookRow.tsx'
 import { ScriptRow } from './ScriptRow.tsx'
 import { MoneyRows, WorkRows } from './TableRows.tsx'
 import { TitleRow } from './TitleRow.tsx'
@@ -112,14 +112,14 @@ export default function LastLookList(props: LastLookProps) {
         <MoneyRows {...{ overspending, questions, onTable }} />
         <FactRows facts={totals} onGo={onGo} />
         {conflicts > 0 && (
-          <Row tone="bad" action={open(words.decide, 'check')}>
+          <LastLookRow tone="bad" action={open(words.decide, 'check')}>
             {words.conflicts(conflicts)}
-          </Row>
+          </LastLookRow>
         )}
         {unanswered > 0 && (
-          <Row tone="bad" action={open(words.answer, 'comments')}>
+          <LastLookRow tone="bad" action={open(words.answer, 'comments')}>
             {words.unanswered(unanswered)}
-          </Row>
+          </LastLookRow>
         )}
         {isUntitled &&
           (editor?.isEditable ? (
@@ -128,49 +128,50 @@ export default function LastLookList(props: LastLookProps) {
               onTitle={(title) => edit(() => setPlanTitle(editor, title), words.titled)}
             />
           ) : (
-            <Row tone="bad" action={open(words.fillIn, 'check')}>
+            <LastLookRow tone="bad" action={open(words.fillIn, 'check')}>
               {words.untitled}
-            </Row>
+            </LastLookRow>
           ))}
         <ContradictionRow {...{ contradictions, editor, onGo, edit }} />
         <WorkRows {...{ questions, unowned, onTable }} />
         {internal.length > 0 && (
-          <Row tone="warn" action={open(words.show, 'comments')}>
+          <LastLookRow tone="warn" action={open(words.show, 'comments')}>
             {words.internal(internal.length)}
-          </Row>
+          </LastLookRow>
         )}
         {isEnding && (
-          <Row tone="warn" action={open(words.show, 'check')}>
+          <LastLookRow tone="warn" action={open(words.show, 'check')}>
             {endsReporting(unreported.titles.length)}
-          </Row>
+          </LastLookRow>
         )}
         {endedIn && (
-          <Row
+          <LastLookRow
             tone="warn"
             action={isFilled('nextPlanDialog') ? { name: words.nextYear, run: onNextYear } : undefined}
           >
             {words.ended(formatMonth(endedIn, language))}
-          </Row>
+          </LastLookRow>
         )}
         <DisagreementRow doc={session.doc} disagreements={review.disagreements} {...{ onGo, onPanel }} />
         {firstUnchanged && (
-          <Row
+          <LastLookRow
             tone="warn"
             more={unchanged.length - 1}
             action={{ name: words.edit, run: () => onGo(firstUnchanged.block, firstUnchanged.thread) }}
           >
-            {words.accepted(firstUnchanged.isPartly, excerpt(firstUnchanged.comment)) +
-              words.unchanged[firstUnchanged.scope](excerpt(firstUnchanged.quote))}
-          </Row>
+            {words.accepted(firstUnchanged.isPartly, lastLookExcerpt(firstUnchanged.comment)) +
+              words.unchanged[firstUnchanged.scope](lastLookExcerpt(firstUnchanged.quote))}
+          </LastLookRow>
         )}
         <FactRows facts={otherFacts} onGo={onGo} />
         {firstDoubt && (
-          <Row tone="warn" more={doubts.length - 1} action={open(words.verify, 'check')}>
-            “{excerpt(firstDoubt.quote)}” {reported(firstDoubt.figure, firstDoubt.reported.join(' / '))}
-          </Row>
+          <LastLookRow tone="warn" more={doubts.length - 1} action={open(words.verify, 'check')}>
+            “{lastLookExcerpt(firstDoubt.quote)}”{' '}
+            {reported(firstDoubt.figure, firstDoubt.reported.join(' / '))}
+          </LastLookRow>
         )}
         {firstClutter && (
-          <Row
+          <LastLookRow
             tone="warn"
             action={fix(
               words.remove,
@@ -179,11 +180,11 @@ export default function LastLookList(props: LastLookProps) {
               words.removed,
             )}
           >
-            {words.clutter(clutter.length, excerpt(firstClutter.text))}
-          </Row>
+            {words.clutter(clutter.length, lastLookExcerpt(firstClutter.text))}
+          </LastLookRow>
         )}
         {splits && (
-          <Row
+          <LastLookRow
             tone="warn"
             action={fix(
               words.join,
@@ -192,21 +193,21 @@ export default function LastLookList(props: LastLookProps) {
               words.joined,
             )}
           >
-            {words.splits(excerpt(splits.quote.replace(/\s*\n\s*/gu, '↵')))}
-          </Row>
+            {words.splits(lastLookExcerpt(splits.quote.replace(/\s*\n\s*/gu, '↵')))}
+          </LastLookRow>
         )}
         {firstUnsettled && (
-          <Row tone="warn" action={goTo(words.show, firstUnsettled.block)}>
-            {words.unsettled(review.unsettled.length, excerpt(firstUnsettled.text))}
-          </Row>
+          <LastLookRow tone="warn" action={goTo(words.show, firstUnsettled.block)}>
+            {words.unsettled(review.unsettled.length, lastLookExcerpt(firstUnsettled.text))}
+          </LastLookRow>
         )}
         {firstBlank && (
-          <Row tone="warn" action={goTo(words.fillIn, firstBlank.block)}>
-            {words.blanks(excerpt(firstBlank.text))}
-          </Row>
+          <LastLookRow tone="warn" action={goTo(words.fillIn, firstBlank.block)}>
+            {words.blanks(lastLookExcerpt(firstBlank.text))}
+          </LastLookRow>
         )}
         {signingDate && (
-          <Row
+          <LastLookRow
             tone="warn"
             action={fix(
               words.useMeetingDate,
@@ -215,22 +216,22 @@ export default function LastLookList(props: LastLookProps) {
               words.dated,
             )}
           >
-            {words.signingDate(signingDate.text, formatDate(date, language))}
-          </Row>
+            {words.signingDate(signingDate.text, formatScreenDate(date, language))}
+          </LastLookRow>
         )}
         {isTraditional && <ScriptRow doc={session.doc} editor={editor} edit={edit} />}
         {openConsultation && (
-          <Row tone="warn" action={open(words.show, 'comments')}>
-            {words.consultation(openConsultation.until && formatDate(openConsultation.until, language))}
-          </Row>
+          <LastLookRow tone="warn" action={open(words.show, 'comments')}>
+            {words.consultation(openConsultation.until && formatScreenDate(openConsultation.until, language))}
+          </LastLookRow>
         )}
         {others.length > 0 && (
-          <Row tone="warn" action={open(words.show, 'check')}>
+          <LastLookRow tone="warn" action={open(words.show, 'check')}>
             {words.toCheck(review.toCheck.length + fromReports.length + conflicts)}
-          </Row>
+          </LastLookRow>
         )}
         {away.length > 0 && (
-          <Row tone="warn">
+          <LastLookRow tone="warn">
             {words.writersAway(
               list(
                 away.map(({ name, syncedAt }) =>
@@ -238,12 +239,12 @@ export default function LastLookList(props: LastLookProps) {
                 ),
               ),
             )}
-          </Row>
+          </LastLookRow>
         )}
         {!review.isSummary && (
           <Slot name="lastLook" plan={session.plan} frozen={frozen} meetingDate={date} onGo={onGo} />
         )}
-        {fine.length > 0 && <Row tone="good">{fine.join(' · ')}</Row>}
+        {fine.length > 0 && <LastLookRow tone="good">{fine.join(' · ')}</LastLookRow>}
       </ul>
       <PlacementLine
         place="lastLook"

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { Meeting } from '#shared/documents/export/adoption.ts'
+import type { AdoptingMeeting } from '#shared/documents/export/adoption.ts'
 import { printEdition } from '#shared/documents/export/edition.ts'
 import { documentHtml } from '#shared/documents/export/html.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
@@ -15,7 +15,7 @@ import { useTask } from '../../ui/useTask.ts'
 import { planWordFile } from '../export/planFile.ts'
 import { lastLookWords } from './messages.ts'
 
-type Props = Meeting & { session: PlanSession; document: RenderedDocument; onClose: () => void }
+type Props = AdoptingMeeting & { session: PlanSession; document: RenderedDocument; onClose: () => void }
 
 /** The text as the adopted file will have it, and that file without its code. */
 export function Preview({ session, document, meeting, date, onClose }: Props) {

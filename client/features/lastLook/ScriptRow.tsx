@@ -7,7 +7,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useTask } from '../../ui/useTask.ts'
 import { lastLookWords } from './messages.ts'
-import { Row } from './Row.tsx'
+import { LastLookRow } from './LastLookRow.tsx'
 
 type Props = { doc: Y.Doc; editor: Editor | null; edit: (change: () => void, message: string) => void }
 
@@ -24,9 +24,9 @@ export function ScriptRow({ doc, editor, edit }: Props) {
     ? { name: words.simplify, run: () => task.run(() => convert(editor)) }
     : undefined
   return (
-    <Row tone="warn" action={action}>
+    <LastLookRow tone="warn" action={action}>
       {words.traditional}
       <ErrorNote error={task.error} />
-    </Row>
+    </LastLookRow>
   )
 }

@@ -6,7 +6,7 @@ import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { type TableTarget, tableTarget } from '../check/tableTarget.ts'
 import { lastLookWords } from './messages.ts'
-import { excerpt, Row } from './Row.tsx'
+import { lastLookExcerpt, LastLookRow } from './LastLookRow.tsx'
 
 type Leads = { onTable: () => void }
 
@@ -20,9 +20,9 @@ function TableRow({ target, text, onTable }: Leads & { target: TableTarget; text
     tableTarget.set(target)
   }
   return (
-    <Row tone="warn" action={{ name: toTable, run }}>
+    <LastLookRow tone="warn" action={{ name: toTable, run }}>
       {text}
-    </Row>
+    </LastLookRow>
   )
 }
 
@@ -39,7 +39,7 @@ function QuestionRows({ kinds, questions, onTable }: KindsProps): ReactNode {
         <TableRow
           key={kind}
           target={{ kind: 'question', question }}
-          text={words.questions[kind](own.length, excerpt(question.quote))}
+          text={words.questions[kind](own.length, lastLookExcerpt(question.quote))}
           onTable={onTable}
         />
       )
@@ -82,7 +82,7 @@ export function WorkRows({
 }: Leads & Pick<TextReview, 'questions' | 'unowned'>): ReactNode {
   const words = useMessages(lastLookWords)
   const [first] = unowned
-  const titles = unowned.slice(0, NAMED_ROWS).map(({ cells }) => excerpt(cells.title))
+  const titles = unowned.slice(0, NAMED_ROWS).map(({ cells }) => lastLookExcerpt(cells.title))
   return (
     <>
       <QuestionRows kinds={['doubt', 'work']} {...{ questions, onTable }} />

@@ -5,7 +5,7 @@ import type { Journal } from '../../sync/record/journal.ts'
 import { Field } from '../../ui/Field.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
 import { lastLookWords } from './messages.ts'
-import { Row } from './Row.tsx'
+import { LastLookRow } from './LastLookRow.tsx'
 
 const MAX_TITLE = 80
 
@@ -27,7 +27,7 @@ export function TitleRow({ journal, onTitle }: Props) {
     kept.discard()
   }
   return (
-    <Row tone="bad" action={{ name: words.setTitle, run }}>
+    <LastLookRow tone="bad" action={{ name: words.setTitle, run }}>
       <Field
         label={words.untitled}
         maxLength={MAX_TITLE}
@@ -39,6 +39,6 @@ export function TitleRow({ journal, onTitle }: Props) {
           run()
         }}
       />
-    </Row>
+    </LastLookRow>
   )
 }

@@ -5,7 +5,7 @@ import { LOSS_MESSAGES } from '#shared/documents/export/losses.ts'
 import { TooManyRowsError } from '#shared/documents/export/rowLimit.ts'
 import { MATERIAL_NAMES, materialName } from '#shared/documents/papers/materials.ts'
 import { MAX_EXPORT_ROWS } from '#shared/plan/validation/limits.ts'
-import { ApiError, NetworkError } from '../../api/errors.ts'
+import { ResponseError, NetworkError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { planYear } from '../../lib/planYear.ts'
@@ -87,7 +87,7 @@ function Failure({ error, onYear }: { error: unknown; onYear: (year: number) => 
   const words = useMessages(exportWords)
   const { needsNetwork } = useMessages(commonWords)
   if (error instanceof YearRequiredError) return <YearForm onSubmit={onYear} />
-  if (error instanceof ApiError) return <ErrorNote error={error} />
+  if (error instanceof ResponseError) return <ErrorNote error={error} />
   if (error instanceof TooManyRowsError)
     return <p className="error-note">{words.tooManyRows(MAX_EXPORT_ROWS)}</p>
   return <p className="error-note">{error instanceof NetworkError ? needsNetwork : words.failed}</p>

@@ -9,7 +9,7 @@ import {
 } from '#shared/documents/export/formats.ts'
 import { MATERIAL_NAMES } from '#shared/documents/papers/materials.ts'
 import { MASTHEAD_FIELDS, MAX_LETTERHEAD_LENGTH } from '#shared/plan/blocks/masthead.ts'
-import { codeOf } from '#shared/record/adoption/code.ts'
+import { checkCodeOf } from '#shared/record/adoption/code.ts'
 import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
@@ -97,7 +97,7 @@ function WordRow({ session, reading, onExport }: Props) {
   const hint =
     round?.status === 'adopted' ? (
       <>
-        {words.editions.adopted} <code>{codeOf(round.fingerprint)}</code>
+        {words.editions.adopted} <code>{checkCodeOf(round.fingerprint)}</code>
       </>
     ) : (
       words.editions[round?.status === 'void' ? 'void' : 'draft']

@@ -11,9 +11,9 @@ import { MenuItem, MenuLink } from '../../ui/Menu.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { FileRow } from './FileRow.tsx'
 import { materialWords } from './messages.ts'
-import type { Choice } from './useMaterials.ts'
+import type { MaterialsChoice } from './useMaterials.ts'
 
-type Props = { material: Material; state: MaterialsState; onDownload: (choice: Choice) => void }
+type Props = { material: Material; state: MaterialsState; onDownload: (choice: MaterialsChoice) => void }
 
 export function MaterialRow({ material, state, onDownload }: Props) {
   const { shareable } = useMe()

@@ -19,7 +19,7 @@ import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { publishingApi } from '#shared/wire/routes/publishing.ts'
 import { call } from '../../api/call.ts'
-import { ApiError, NetworkError } from '../../api/errors.ts'
+import { ResponseError, NetworkError } from '../../api/errors.ts'
 import { request as fetchBytes } from '../../api/request.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { loadFrozenSource } from '../export/frozenCopy.ts'
@@ -58,7 +58,7 @@ async function loadPastTitles(
           : await call(adoptionApi.frozen, { params: { plan }, query: { round } })
       titles.set(round, parseFrozen(canonical).document.title)
     } catch (error) {
-      if (error instanceof ApiError && error.code === 'not-found') titles.set(round, null)
+      if (error instanceof ResponseError && error.code === 'not-found') titles.set(round, null)
       else if (!(error instanceof NetworkError)) throw error
     }
   return titles
@@ -79,7 +79,7 @@ export async function materialsFile(
     return load().catch((error: unknown) => {
       // A guest may see an amendment without the version that it amends, and a recovered plan has no bundle.
       const isHidden =
-        error instanceof ApiError &&
+        error instanceof ResponseError &&
         ['not-found', 'key-lost'].includes(error.code) &&
         request.kind === undefined
       if (error instanceof NetworkError || isHidden) return undefined

@@ -26,7 +26,7 @@ import type { PlanSession } from '../../sync/planSession.ts'
 import type { DocReading } from '../../ui/useDocReading.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { useServerData } from '../../ui/useServerData.ts'
-import { type Task, useTask } from '../../ui/useTask.ts'
+import { type AsyncTask, useTask } from '../../ui/useTask.ts'
 import { usePaperLang } from '../adoption/details/usePaperLang.ts'
 import { exportFile } from '../export/exportFile.ts'
 import { lastOptions } from '../export/planFile.ts'
@@ -37,7 +37,7 @@ const loadWriter = () => import('./materialsFile.ts')
 prefetch(loadWriter)
 const loadBinder = PLUGINS.find(({ binder }) => binder)?.binder
 
-export type Choice = Pick<MaterialsRequest, 'kind' | 'round' | 'format'>
+export type MaterialsChoice = Pick<MaterialsRequest, 'kind' | 'round' | 'format'>
 export type Saved = {
   file: Pick<ExportedFile, 'name' | 'losses'> & { missing?: Material[] }
   /** Asks the server for the same file. */
@@ -49,10 +49,10 @@ export type Saved = {
 export type Materials = {
   state: MaterialsState
   materials: Material[]
-  task: Task<Saved>
+  task: AsyncTask<Saved>
   /** While the binder is written: the photo's position and their number. */
   photo: [number, number] | null
-  download: (choice: Choice) => void
+  download: (choice: MaterialsChoice) => void
   exportAs: (request: DownloadRequest) => void
   downloadPluginFile: (file: PluginFile) => void
   /** For a browser that did not save the file. */
@@ -103,7 +103,7 @@ export function useMaterials(session: PlanSession, reading: DocReading): Materia
     return deliver(await exportFile(me, session, discussion, request), { ...request, timeZone })
   }
 
-  const save = async (choice: Choice): Promise<Saved> => {
+  const save = async (choice: MaterialsChoice): Promise<Saved> => {
     if (choice.kind === 'binder' && loadBinder) {
       const writer = await loadNow(loadBinder)
       if (writer === null) throw new NetworkError()

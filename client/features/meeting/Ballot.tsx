@@ -1,8 +1,8 @@
 import { useSyncExternalStore } from 'react'
-import { codeOf } from '#shared/record/adoption/code.ts'
+import { checkCodeOf } from '#shared/record/adoption/code.ts'
 import { VoteChoice } from '#shared/record/adoption/events.ts'
 import { explainRule } from '#shared/record/adoption/explain.ts'
-import { resultOf, type Round } from '#shared/record/adoption/rounds.ts'
+import { roundResult, type Round } from '#shared/record/adoption/rounds.ts'
 import { nextStep } from '#shared/record/nextStep.ts'
 import { stepsOf } from '#shared/record/standing.ts'
 import { commonWords } from '../../i18n/common.ts'
@@ -16,7 +16,7 @@ import { useMe } from '../../ui/useMe.ts'
 import { Arithmetic } from '../adoption/Arithmetic.tsx'
 import { ballotWords } from '../adoption/messages/ballot.ts'
 import { awaitedTellers, type RoundProps, type RoundStep } from '../adoption/steps.ts'
-import { JoinRequests } from '../committee/JoinRequests.tsx'
+import { JoinRequestList } from '../committee/JoinRequestList.tsx'
 import { stageWords } from '../stage/messages.ts'
 import { meetingWords } from './messages.ts'
 
@@ -95,15 +95,15 @@ export function Ballot({ session, round, onStep }: RoundProps & { onStep: (step:
       </div>
       {first && button(first)}
       <div className="row gap-1 room-steps">{rest.map(button)}</div>
-      {isNamed && <JoinRequests summary={requests} />}
+      {isNamed && <JoinRequestList summary={requests} />}
     </>
   )
 }
 
-export function Outcome({ round }: { round: Round }) {
+export function RoundOutcome({ round }: { round: Round }) {
   const words = useMessages(ballotWords)
   const common = useMessages(commonWords)
-  const result = resultOf(round)
+  const result = roundResult(round)
   const status = words.status[round.status]
   return (
     <div className="stack grow room-vote" role="status">
@@ -122,7 +122,7 @@ export function Outcome({ round }: { round: Round }) {
       </div>
       {round.status === 'adopted' && (
         <p>
-          {words.code} <code className="plan-code">{codeOf(round.fingerprint)}</code>
+          {words.code} <code className="plan-code">{checkCodeOf(round.fingerprint)}</code>
         </p>
       )}
     </div>

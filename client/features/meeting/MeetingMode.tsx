@@ -8,7 +8,7 @@ import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { useMeetingNames } from '../adoption/details/fields.tsx'
-import { FrozenText } from '../adoption/FrozenText.tsx'
+import { FrozenTextView } from '../adoption/FrozenTextView.tsx'
 import { OutboxNotes } from '../adoption/OutboxNotes.tsx'
 import { RoundDialog } from '../adoption/RoundDialog.tsx'
 import type { PlanProps, RoundProps, RoundStep } from '../adoption/steps.ts'
@@ -16,8 +16,8 @@ import { SubmitDialog, type TextLinks } from '../adoption/submit/SubmitDialog.ts
 import { usePrefill } from '../adoption/submit/usePrefill.ts'
 import { useWriting } from '../comments/useWriting.ts'
 import { useFrozenCopy } from '../export/frozenCopy.ts'
-import { Ballot, Outcome } from './Ballot.tsx'
-import { Discussion } from './Discussion.tsx'
+import { Ballot, RoundOutcome } from './Ballot.tsx'
+import { MeetingDiscussion } from './MeetingDiscussion.tsx'
 import { meetingWords } from './messages.ts'
 import { type Frame, Slides } from './Slides.tsx'
 import { usePaging } from './usePaging.ts'
@@ -43,7 +43,12 @@ function DraftRoom({
       <div className="stack room" onFocus={writing.onFocus}>
         {notes}
         {children || (
-          <Discussion session={session} sections={shown.sections} paging={paging} onFreeze={onFreeze} />
+          <MeetingDiscussion
+            session={session}
+            sections={shown.sections}
+            paging={paging}
+            onFreeze={onFreeze}
+          />
         )}
       </div>
     </>
@@ -59,7 +64,7 @@ function FrozenRoom({ session, round, notes, children, ...frame }: RoomProps & R
   return (
     <>
       <Slides {...frame} shown={shown} paging={paging} isAdopted={round.status === 'adopted'}>
-        {shown === undefined && <FrozenText {...text} />}
+        {shown === undefined && <FrozenTextView {...text} />}
       </Slides>
       <div className="stack room">
         {notes}
@@ -133,7 +138,7 @@ export default function MeetingMode({ original, onClose, ...links }: Props) {
         <DraftRoom {...room} onFreeze={() => setStep('submit')}>
           {hasFailed && (
             <>
-              <Outcome round={last} />
+              <RoundOutcome round={last} />
               <Button onClick={() => setDismissed(last.id)}>{words.resume}</Button>
             </>
           )}
@@ -144,7 +149,7 @@ export default function MeetingMode({ original, onClose, ...links }: Props) {
             <Ballot session={session} round={round} onStep={setStep} />
           ) : (
             <>
-              <Outcome round={round} />
+              <RoundOutcome round={round} />
               <Button onClick={onClose}>{words.finish}</Button>
             </>
           )}

@@ -5,13 +5,13 @@ import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { useImageSources } from '../../ui/files/useImageSources.ts'
 import { meetingWords } from './messages.ts'
-import type { Paging } from './usePaging.ts'
+import type { MeetingPaging } from './usePaging.ts'
 import type { Shown } from './useSections.ts'
 
 export type Frame = { meeting: string; onClose: () => void }
 type Props = Frame & {
   shown: Shown | undefined
-  paging: Paging
+  paging: MeetingPaging
   isAdopted?: boolean
   /** Stands in for a text that cannot be shown. */
   children?: ReactNode

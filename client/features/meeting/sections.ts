@@ -2,7 +2,7 @@
 import type { ExportThread } from '#shared/documents/export/comments.ts'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
 import { ANNEX_IDS } from '#shared/reading/render/annex.ts'
-import type { RenderedBlock, Run, TextBlock } from '#shared/reading/render/tree.ts'
+import type { RenderedBlock, RenderedRun, TextBlock } from '#shared/reading/render/tree.ts'
 import { blockText, runsText } from '#shared/reading/render/walk.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import { drawnEdits } from '#shared/text/suggestion.ts'
@@ -35,9 +35,9 @@ export function splitSections(all: readonly RenderedBlock[]): RenderedBlock[][] 
 /** A stretch of one paragraph. `insert` replaces it; without that it is only highlighted. */
 type Mark = { from: number; to: number; insert?: string }
 
-function markRuns(runs: readonly Run[], marks: readonly Mark[]): Run[] {
+function markRuns(runs: readonly RenderedRun[], marks: readonly Mark[]): RenderedRun[] {
   const edits = marks.filter(({ insert }) => insert !== undefined)
-  const inserted = (at: number): Run[] =>
+  const inserted = (at: number): RenderedRun[] =>
     edits.flatMap(({ to, insert }) =>
       to === at && insert ? [{ text: insert, highlight: true, underline: true }] : [],
     )
@@ -75,7 +75,10 @@ function marksOf({ anchor, suggestion }: Thread, span: Mark, text: string, taken
 }
 
 /** A thread whose text is gone goes with the last section, so that it is still decided. */
-export function sectionsOf(blocks: readonly RenderedBlock[], open: readonly OpenThread[]): MeetingSection[] {
+export function meetingSectionsOf(
+  blocks: readonly RenderedBlock[],
+  open: readonly OpenThread[],
+): MeetingSection[] {
   const placed = new Set<EventId>()
   const paragraphs = new Map<BlockId, number>()
   /** Threads that began in an earlier paragraph and have not ended. */

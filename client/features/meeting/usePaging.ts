@@ -17,7 +17,7 @@ const DIRECTIONS: Record<string, 1 | -1> = {
 /** Where a section opens: at its top, at its end when paging back, or at its first comment. */
 type Entry = 'top' | 'end' | 'mark'
 
-export type Paging = {
+export type MeetingPaging = {
   index: number
   scroller: RefObject<HTMLElement | null>
   /** The section continues below the screen. */
@@ -42,7 +42,7 @@ const isInRoomField = ({ target }: KeyboardEvent, text: Element | null): boolean
   target instanceof HTMLTextAreaElement && target.closest('[role="dialog"]')?.contains(text) === true
 
 /** Pages through sections with a keyboard or a clicker. A section taller than the screen is read to its end first. */
-export function usePaging(count: number): Paging {
+export function usePaging(count: number): MeetingPaging {
   const scroller = useRef<HTMLElement>(null)
   const [place, setPlace] = useState<{ index: number; entry: Entry }>({ index: 0, entry: 'top' })
   const [hasMore, setHasMore] = useState(false)

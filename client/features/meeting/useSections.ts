@@ -8,7 +8,7 @@ import { withoutInternal } from '#shared/record/consultation/progress.ts'
 import { listThreads, type Thread, type Threads } from '#shared/record/threads.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useRecord } from '../../sync/record/useRecord.ts'
-import { type MeetingSection, sectionsOf } from './sections.ts'
+import { type MeetingSection, meetingSectionsOf } from './sections.ts'
 
 /** Bounds the cost of following a colleague's typing. */
 const REFRESH_MS = 200
@@ -18,7 +18,7 @@ export type Shown = Pick<RenderedDocument, 'lang' | 'title'> & { sections: Meeti
 export const showDocument = ({ lang, title, blocks }: RenderedDocument): Shown => ({
   lang,
   title,
-  sections: sectionsOf(blocks, []),
+  sections: meetingSectionsOf(blocks, []),
 })
 
 function showDraft(doc: Y.Doc, threads: Threads, held: readonly Thread[]): Shown {
@@ -30,7 +30,7 @@ function showDraft(doc: Y.Doc, threads: Threads, held: readonly Thread[]): Shown
     thread,
     range: places[index]?.range ?? null,
   }))
-  return { lang, title, sections: sectionsOf(blocks, withPrintedRanges(located, rendered)) }
+  return { lang, title, sections: meetingSectionsOf(blocks, withPrintedRanges(located, rendered)) }
 }
 
 /** The draft and its open comments, as they change. Those in `held` stay even when they are answered. */

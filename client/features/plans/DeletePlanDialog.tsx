@@ -3,7 +3,7 @@ import type { PlanId } from '#shared/plan/ids.ts'
 import type { PlanRow } from '#shared/wire/api.ts'
 import { planApi } from '#shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { planListWords } from './messages/planList.ts'
@@ -31,9 +31,9 @@ export function DeletePlanDialog({ plans, skipped, focusAfter, onDeleted, onClos
         deleted.push(id)
       } catch (error) {
         // An earlier attempt or a colleague has deleted it.
-        if (error instanceof ApiError && error.code === 'not-found') deleted.push(id)
+        if (error instanceof ResponseError && error.code === 'not-found') deleted.push(id)
         else errors.push(error)
-        if (!(error instanceof ApiError)) break
+        if (!(error instanceof ResponseError)) break
       }
     }
     if (deleted.length > 0) onDeleted(deleted)

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react'
 import { trashApi, type TrashRow } from '#shared/wire/routes/trash.ts'
 import { call } from '../../api/call.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { planListWords } from './messages/planList.ts'
@@ -42,7 +42,7 @@ export default function TrashDialog({
       onRestored()
       await mutate()
     } catch (cause) {
-      if (cause instanceof ApiError && cause.code === 'conflict') setNotice(words.superseded)
+      if (cause instanceof ResponseError && cause.code === 'conflict') setNotice(words.superseded)
       else throw cause
     }
   }

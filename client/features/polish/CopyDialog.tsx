@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { sectionsOf, withInstruction, writeLines } from '#shared/documents/polish/copy.ts'
+import { copySectionsOf, withInstruction, writeLines } from '#shared/documents/polish/copy.ts'
 import { planLines } from '#shared/documents/review/planLines.ts'
 import { langOfBlocks } from '#shared/plan/blocks/lang.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
@@ -31,7 +31,7 @@ export default function CopyDialog({ session, onPaste, onClose }: Props) {
   const [isCopied, setCopied] = useState(false)
   const members = useMemberNames(session.journal, true)
   const { sources, isMissing } = useSources(session)
-  const all = sectionsOf(lines)
+  const all = copySectionsOf(lines)
   const top = Math.min(...all.map(({ level }) => level))
   const sections = all.filter(({ level }) => level <= top + 1)
   const section = sections[chosen]

@@ -1,6 +1,11 @@
 import type { Editor } from '@tiptap/core'
 import { useState } from 'react'
-import { isCurrent, type NewVersion, type Scope, writeVersion } from '#shared/documents/polish/paste.ts'
+import {
+  isBaseUnchanged,
+  type NewVersion,
+  type PasteScope,
+  writeVersion,
+} from '#shared/documents/polish/paste.ts'
 import type { ReviewItem } from '#shared/documents/review/review.ts'
 import { defaultAudience } from '#shared/record/permissions.ts'
 import { suggestedText } from '#shared/record/threads.ts'
@@ -22,7 +27,7 @@ import { useMe } from '../../ui/useMe.ts'
 import { useMemberNames } from '../../ui/useNames.ts'
 import { useTask } from '../../ui/useTask.ts'
 import { revisionWords } from '../comments/revisionMessages.ts'
-import { Changes } from '../history/Changes.tsx'
+import { ChangeList } from '../history/ChangeList.tsx'
 import { saveBeforeImport } from '../history/versions.ts'
 import { polishWords } from './messages.ts'
 import { SummaryReview } from './SummaryReview.tsx'
@@ -42,7 +47,7 @@ function VersionPreview({ version, isOnline }: { version: WholeRevision; isOnlin
         {version.review ? (
           <SummaryReview review={version.review} />
         ) : (
-          <Changes changes={version.changes} fieldsOf={version.fieldsOf} showAll={false} />
+          <ChangeList changes={version.changes} fieldsOf={version.fieldsOf} showAll={false} />
         )}
       </section>
       <p className={isOnline ? 'hint' : 'warning-note'}>{isOnline ? words.keepsOld : words.offline}</p>
@@ -110,7 +115,7 @@ export default function PasteDialog({ session, editor, isAnswer, onAdded, ...pro
   })
   const text = kept.value
   const onClose = kept.closing(props.onClose)
-  const [scope, setScope] = useState<Scope>()
+  const [scope, setScope] = useState<PasteScope>()
   const [attempt, setAttempt] = useState(0)
   const { stage } = useStage(session)
   const [audience, setAudience] = useState(() => defaultAudience(me.role, stage))
@@ -129,7 +134,7 @@ export default function PasteDialog({ session, editor, isAnswer, onAdded, ...pro
   const replace = async (version: NewVersion): Promise<void> => {
     await saveBeforeImport(me, session)
     if (editor === null) return
-    if (!isCurrent(session.doc, version)) return setAttempt(attempt + 1)
+    if (!isBaseUnchanged(session.doc, version)) return setAttempt(attempt + 1)
     editDirectly(editor, session.doc, () => writeVersion(session.doc, version))
     onClose()
   }

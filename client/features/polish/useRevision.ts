@@ -3,13 +3,13 @@ import { useEffect, useEffectEvent, useState } from 'react'
 import {
   type NewVersion,
   readRevision,
-  type Scope,
-  type Suggested,
+  type PasteScope,
+  type PastedSuggestions,
   writeVersion,
 } from '#shared/documents/polish/paste.ts'
 import type { Sources } from '#shared/documents/polish/sources.ts'
 import type { ReviewItem } from '#shared/documents/review/review.ts'
-import { type Change, difference } from '#shared/plan/compare/difference.ts'
+import { type BlockDifference, difference } from '#shared/plan/compare/difference.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
@@ -17,8 +17,11 @@ import { collectInSlices } from '../../lib/collectInSlices.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { fieldChanges } from '../fieldChanges/fieldChanges.ts'
 
-export type PartRevision = Omit<Suggested, 'items'> & { items: ReviewItem[] }
-export type WholeRevision = NewVersion & { changes: Change[]; fieldsOf: ReturnType<typeof fieldChanges> }
+export type PartRevision = Omit<PastedSuggestions, 'items'> & { items: ReviewItem[] }
+export type WholeRevision = NewVersion & {
+  changes: BlockDifference[]
+  fieldsOf: ReturnType<typeof fieldChanges>
+}
 type Revision = PartRevision | WholeRevision | null
 type Result = { key: string; revision: Revision; error?: unknown }
 
@@ -27,7 +30,7 @@ type Request = {
   text: string
   people: readonly string[]
   sources: Sources | null | undefined
-  scope: Scope | undefined
+  scope: PasteScope | undefined
   attempt: number
 }
 

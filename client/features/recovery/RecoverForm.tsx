@@ -12,10 +12,10 @@ import {
   type RecoveryReport,
   START_HEADER,
 } from '#shared/wire/routes/recovery.ts'
-import { parseJson, request } from '../../api/request.ts'
+import { parseJsonBytes, request } from '../../api/request.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { navigate } from '../../lib/router.ts'
-import { accountsOf } from '../../sync/account/accounts.ts'
+import { signedInAccounts } from '../../sync/account/accounts.ts'
 import { savedMe, strandedAccounts } from '../../sync/storage/deviceIndex.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
@@ -27,7 +27,7 @@ import { accountFile } from './accountFile.ts'
 import { Losses } from './Losses.tsx'
 import { recoveryWords } from './messages.ts'
 
-/** Has the server check the files or, given the `chair`, recover from them. Throws ApiError or NetworkError. */
+/** Has the server check the files or, given the `chair`, recover from them. Throws ResponseError or NetworkError. */
 async function sendFiles(token: string, chosen: readonly File[], chair?: UserId): Promise<RecoveryAnswer> {
   const files = []
   let size = 0
@@ -40,7 +40,9 @@ async function sendFiles(token: string, chosen: readonly File[], chair?: UserId)
   writeAny(encoder, { files, chair })
   const headers = { 'content-type': BINARY, [START_HEADER]: token }
   const init = { method: recoveryApi.recover.method, headers, body: toUint8Array(encoder) }
-  return request(routeUrl(recoveryApi.recover), init, null, (bytes) => RecoveryAnswer.parse(parseJson(bytes)))
+  return request(routeUrl(recoveryApi.recover), init, null, (bytes) =>
+    RecoveryAnswer.parse(parseJsonBytes(bytes)),
+  )
 }
 
 export type RecoverProps = {
@@ -53,7 +55,7 @@ export type RecoverProps = {
 /** On an empty server, every account of this device is from another one. */
 async function ownAccounts(): Promise<Account[]> {
   const me = await savedMe()
-  return [...(await strandedAccounts()), ...(me === null ? [] : accountsOf(me))]
+  return [...(await strandedAccounts()), ...(me === null ? [] : signedInAccounts(me))]
 }
 
 function Confirm({

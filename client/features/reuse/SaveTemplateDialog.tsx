@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { useMe } from '../../ui/useMe.ts'
@@ -9,7 +9,7 @@ import { Field } from '../../ui/Field.tsx'
 import { isOnline } from '../../lib/online.ts'
 import { templateWords } from './messages.ts'
 import type { ReuseProps } from './props.ts'
-import { saveTemplate } from './templates/savedTemplates.ts'
+import { savePlanAsTemplate } from './templates/savedTemplates.ts'
 
 export default function SaveTemplateDialog({
   plan,
@@ -24,10 +24,10 @@ export default function SaveTemplateDialog({
   const [isSaved, setSaved] = useState(false)
   const run = async (): Promise<void> => {
     try {
-      await saveTemplate(me, plan.id, plan.isOnServer && isOnline(), name)
+      await savePlanAsTemplate(me, plan.id, plan.isOnServer && isOnline(), name)
       setSaved(true)
     } catch (cause) {
-      if (!(cause instanceof ApiError && cause.code === 'conflict')) throw cause
+      if (!(cause instanceof ResponseError && cause.code === 'conflict')) throw cause
       setTakenName(name)
     }
   }

@@ -13,7 +13,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import { peopleWords } from './messages/people.ts'
 import { FromHomeLink } from '../../ui/FromHomeLink.tsx'
 import { LinkCard } from '../../ui/LinkCard.tsx'
-import type { Change } from '../../ui/change.ts'
+import type { RunAndRefetch } from '../../ui/change.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { Button } from '../../ui/Button.tsx'
 import { NumberField } from '../../ui/Field.tsx'
@@ -25,7 +25,7 @@ const OFFERED = ['member', 'delegate', 'reader'] as const
 type InviteFormProps = {
   plan: PlanId | null
   title: string | null
-  change: Change
+  change: RunAndRefetch
   onError: (error: unknown) => void
 }
 

@@ -9,7 +9,7 @@ import { commonWords } from '../../i18n/common.ts'
 import { dayOf } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { peopleWords } from './messages/people.ts'
-import type { Change } from '../../ui/change.ts'
+import type { RunAndRefetch } from '../../ui/change.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { RevokeDialog } from './RevokeDialog.tsx'
 import { Button } from '../../ui/Button.tsx'
@@ -41,7 +41,7 @@ function Joined({ invite: { joined = [], uses } }: { invite: ListedInvite }): Re
 type InviteListProps = {
   invites: readonly ListedInvite[]
   titleOf: (plan: PlanId | null) => string | null
-  change: Change
+  change: RunAndRefetch
   onError: (error: unknown) => void
 }
 

@@ -3,9 +3,9 @@ import type { UserId } from '#shared/plan/ids.ts'
 import { inviteApi, type ListedInvite } from '#shared/wire/routes/invites.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { call } from '../../api/call.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import type { Change } from '../../ui/change.ts'
+import type { RunAndRefetch } from '../../ui/change.ts'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import { Checkbox } from '../../ui/Field.tsx'
 import { accessWords } from './messages/access.ts'
@@ -15,14 +15,14 @@ type RevokeDialogProps = {
   invite: ListedInvite
   /** Those who joined by it and can be removed. */
   people: NonNullable<ListedInvite['joined']>
-  change: Change
+  change: RunAndRefetch
   focusAfter: RefObject<HTMLElement | null>
   onClose: () => void
 }
 
 /** A second attempt finds the first one's steps done. */
 function ignoreGone(cause: unknown): void {
-  if (!(cause instanceof ApiError && cause.code === 'not-found')) throw cause
+  if (!(cause instanceof ResponseError && cause.code === 'not-found')) throw cause
 }
 
 /** Revokes a link, and removes the people whom the chair ticks among those who joined by it. */

@@ -1,6 +1,6 @@
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { Standing, StepName } from '#shared/record/standing.ts'
-import { formatDate, formatMonth, formatTime } from '../../i18n/dates.ts'
+import { formatScreenDate, formatMonth, formatTime } from '../../i18n/dates.ts'
 import { type Language, localeOf } from '../../i18n/language.ts'
 import { nextPlanLabel } from '../../i18n/nextPlan.ts'
 import { stageWords } from './messages.ts'
@@ -28,7 +28,9 @@ export function statusLine({ status }: Standing, language: Language): string {
         : `${turnout} · ${words.until(formatTime(status.closesAt, language))}`
     }
     case 'adopted':
-      return status.date === null ? words.status.adopted : words.adoptedOn(formatDate(status.date, language))
+      return status.date === null
+        ? words.status.adopted
+        : words.adoptedOn(formatScreenDate(status.date, language))
     case 'published':
       return words.publicUntil(new Date(status.closesAt - 1).toLocaleDateString(localeOf(language), DAY))
     default:

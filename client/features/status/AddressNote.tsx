@@ -4,7 +4,7 @@ import type { Me } from '#shared/wire/api.ts'
 import { silentSince } from '../../api/silence.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { isServerReachable } from '../../lib/online.ts'
-import { accountsOf } from '../../sync/account/accounts.ts'
+import { signedInAccounts } from '../../sync/account/accounts.ts'
 import { unsentWork } from '../../sync/holdings/holdings.ts'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
@@ -24,7 +24,7 @@ export function AddressNote({ me }: { me: Me }): ReactNode {
   const isStranded = async (): Promise<boolean> =>
     Date.now() - (since ?? Infinity) >= SILENT_MS &&
     navigator.onLine &&
-    (await unsentWork(accountsOf(me).map(({ user }) => user.id))).length > 0 &&
+    (await unsentWork(signedInAccounts(me).map(({ user }) => user.id))).length > 0 &&
     !(await isServerReachable())
   const { data } = useServerData(since === null ? null : `silent ${since}`, isStranded, {
     refreshInterval: CHECK_MS,

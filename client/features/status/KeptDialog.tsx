@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { UserId } from '#shared/plan/ids.ts'
-import { factsOf } from '#shared/record/lost.ts'
+import { lostFactsOf } from '#shared/record/lost.ts'
 import type { Me } from '#shared/wire/api.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { call } from '../../api/call.ts'
@@ -59,7 +59,7 @@ export function KeptDialog({ me, newer, onClose }: { me: Me; newer: Newer; onClo
       <ul className="list stack">
         {newer.events.map((event) => {
           const { id, at, author, body } = event
-          const facts = factsOf(body)
+          const facts = lostFactsOf(body)
           const row = { kind: body.kind, at, facts, author: nameOf(author), voter: nameOf(facts.voter) }
           return (
             <LostEntry key={id} plan={newer.plan} titles={titles} event={row} texts={wordsOfEvent(event)} />

@@ -4,7 +4,7 @@ import { mayCreatePlan, mayInvite } from '#shared/record/permissions.ts'
 import type { Me } from '#shared/wire/api.ts'
 import { lostApi, type LostInPlan } from '#shared/wire/routes/lost.ts'
 import { call } from '../../api/call.ts'
-import { ApiError, NetworkError } from '../../api/errors.ts'
+import { ResponseError, NetworkError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { compareWithServer, listNewer, type Newer, uploadAgain } from '../../sync/plans/afterRestore.ts'
@@ -20,7 +20,8 @@ import { Warning } from './Warning.tsx'
 const KEEP_SHOWN = { keepPreviousData: true }
 
 function warn(cause: unknown): void {
-  if (!(cause instanceof NetworkError || cause instanceof ApiError)) console.warn('after a restore:', cause)
+  if (!(cause instanceof NetworkError || cause instanceof ResponseError))
+    console.warn('after a restore:', cause)
 }
 
 function KeptNotes({ me, newer, isListed }: { me: Me; newer: Newer; isListed: boolean }): ReactNode {

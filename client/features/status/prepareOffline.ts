@@ -4,7 +4,7 @@ import type { Me } from '#shared/wire/api.ts'
 import { pageRelease } from '../../lib/ourServer.ts'
 import { primePages } from '../../sw/primePages.ts'
 import { offlineStartPossible } from '../../sw/register.ts'
-import { accountsOf, homeOf } from '../../sync/account/accounts.ts'
+import { signedInAccounts, homeOf } from '../../sync/account/accounts.ts'
 import { copyCurrentPlans } from '../../sync/plans/backgroundCopy.ts'
 import { type KnownPlan, knownPlans } from '../../sync/storage/deviceIndex.ts'
 
@@ -23,7 +23,7 @@ const rankOf = ({ stage }: KnownPlan): number =>
 
 async function prime(me: Me): Promise<void> {
   if (offlineStartPossible() || pageRelease() === null) return
-  const known = await Promise.all(accountsOf(me).map(({ user }) => knownPlans(user.id)))
+  const known = await Promise.all(signedInAccounts(me).map(({ user }) => knownPlans(user.id)))
   const current = known
     .flat()
     .toSorted((a, b) => rankOf(a) - rankOf(b) || b.openedAt - a.openedAt)
@@ -33,7 +33,8 @@ async function prime(me: Me): Promise<void> {
     isAdopted(stage) ? `/plan/${plan}/progress` : `/join?plan=${plan}`,
   )
   // Switching the committee loads its home page.
-  const homes = me.others === undefined ? [] : accountsOf(me).map(({ committee }) => homeOf(committee.id))
+  const homes =
+    me.others === undefined ? [] : signedInAccounts(me).map(({ committee }) => homeOf(committee.id))
   // A phone restores a tab at its last address.
   await primePages(
     ['/', '/join', ...current.map(({ plan }) => `/plan/${plan}`)],

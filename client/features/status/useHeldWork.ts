@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { workOf } from '../../sync/holdings/holdings.ts'
-import { NO_WORK, type Work } from '../../sync/holdings/work.ts'
+import { NO_WORK, type UnsentCounts } from '../../sync/holdings/work.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useMe } from '../../ui/useMe.ts'
 
@@ -8,7 +8,7 @@ import { useMe } from '../../ui/useMe.ts'
 const QUIET_MS = 500
 
 /** What the device's stores hold of an open plan. Typing does not ask them: the session counts that itself. */
-export function useHeldWork({ plan, journal }: PlanSession): Work {
+export function useHeldWork({ plan, journal }: PlanSession): UnsentCounts {
   const user = useMe().user.id
   const [work, setWork] = useState(NO_WORK)
   useEffect(() => {

@@ -10,7 +10,7 @@ import { Outline } from '../../editor/navigation/Outline.tsx'
 import { PlanPaste } from '../../editor/paste/planPaste.ts'
 import { ListShortcuts } from '../../editor/commands/toggleList.ts'
 import { LineReading } from '../../editor/input/lineReading.ts'
-import { Reader } from '../../editor/readings/reader.ts'
+import { ReaderExtension } from '../../editor/readings/reader.ts'
 import { PlanEditor } from '../../editor/PlanEditor.tsx'
 import { UndoButtons } from '../../editor/toolbar/UndoButtons.tsx'
 import { WritingTools } from '../../editor/toolbar/WritingTools.tsx'
@@ -25,12 +25,12 @@ import { useLeaveWarning } from '../../ui/useLeaveWarning.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { PlacementLine } from '../annex/PlacementLine.tsx'
 import { TextAnswers } from '../answers/TextAnswers.tsx'
-import { AddMenu } from '../fieldEditor/FieldTools.tsx'
+import { InsertMenu } from '../fieldEditor/FieldTools.tsx'
 import { FieldsPopoverHost } from '../fieldEditor/FieldsPopoverHost.tsx'
 import { LazyTaskTable } from '../table/LazyTaskTable.tsx'
 import { suggestingWords } from './messages.ts'
 import { openPrivateCopy, type PrivateCopy } from './privateCopy.ts'
-import { SubmitDialog } from './SubmitDialog.tsx'
+import { SubmitSuggestionsDialog } from './SubmitSuggestionsDialog.tsx'
 import { useCopyAudience } from './useCopyAudience.ts'
 import { useMaySuggest } from './useMaySuggest.ts'
 import './suggesting.css'
@@ -59,7 +59,7 @@ function CopyEditor({
   useLeaveWarning(isVolatile)
   const extensions = useMemo(
     () => [
-      Reader,
+      ReaderExtension,
       headingTyping(session.journal.drafts),
       LineReading,
       CopyAsShown,
@@ -85,7 +85,7 @@ function CopyEditor({
             </>
           )}
         </p>
-        {maySuggest && editor !== null && !showsTable && <AddMenu editor={editor} />}
+        {maySuggest && editor !== null && !showsTable && <InsertMenu editor={editor} />}
         {maySuggest && editor !== null && <UndoButtons editor={editor} />}
         <Button small variant="quiet" onClick={isVolatile ? review : onLeave}>
           {words.leave}
@@ -126,7 +126,7 @@ function CopyEditor({
       </main>
       <FieldsPopoverHost editor={editor} journal={session.journal} />
       {isReviewing && (
-        <SubmitDialog
+        <SubmitSuggestionsDialog
           {...{ session, copy, maySuggest, audience, onAudience, onSubmitted }}
           onDiscarded={onLeave}
           onClose={() => setReviewing(false)}

@@ -6,7 +6,7 @@ import { joinWords } from '../../lib/joinWords.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
-import { type Changes, withPickedMonth } from '../fieldEditor/draft.ts'
+import { type FormChanges, withPickedMonth } from '../fieldEditor/draft.ts'
 import { fieldFormWords } from '../fieldEditor/messages.ts'
 import type { OpenedEntry } from '../fieldEditor/openEntry.ts'
 import { MonthPopover } from '../months/MonthPopover.tsx'
@@ -19,7 +19,7 @@ type BulkBarProps = {
   count: number
   plan: Plan
   people: readonly string[]
-  onApply: (changesFor: (opened: OpenedEntry) => Changes) => void
+  onApply: (changesFor: (opened: OpenedEntry) => FormChanges) => void
   onCancel: () => void
   /** Further buttons. */
   children: ReactNode

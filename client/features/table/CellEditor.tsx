@@ -7,19 +7,19 @@ import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
 import { RestoredHint } from '../../ui/RestoredHint.tsx'
 import { type DraftForm, useDraft } from '../../ui/useDraft.ts'
-import type { Changes } from '../fieldEditor/draft.ts'
-import type { Obstacle } from '../fieldEditor/saveFields.ts'
+import type { FormChanges } from '../fieldEditor/draft.ts'
+import type { SaveObstacle } from '../fieldEditor/saveFields.ts'
 import { isTouch } from './cursor.ts'
 import { tableWords } from './messages.ts'
 import './cellEditor.css'
 
 /** An arrow key's name, the same cell, or wherever the focus has gone already. */
-export type Move = 'ArrowUp' | 'ArrowDown' | 'ArrowLeft' | 'ArrowRight' | 'stay' | 'away'
+export type CellExit = 'ArrowUp' | 'ArrowDown' | 'ArrowLeft' | 'ArrowRight' | 'stay' | 'away'
 
 /** `words` is null until the cell is changed. `beside` is what was typed in the preview's inputs. */
 export type Typed = {
   words: string | null
-  beside: Pick<Changes, 'total' | 'budget'>
+  beside: Pick<FormChanges, 'total' | 'budget'>
   keepsSentence: boolean
 }
 const UNTOUCHED: Typed = { words: null, beside: {}, keepsSentence: false }
@@ -27,7 +27,7 @@ const UNTOUCHED: Typed = { words: null, beside: {}, keepsSentence: false }
 /** What a preview shows and can do. */
 export type OpenState = {
   typed: Typed
-  obstacle: Obstacle | null
+  obstacle: SaveObstacle | null
   /** The id of the element that describes the input. */
   id: string
   type: (fields: Partial<Typed>) => void
@@ -36,7 +36,7 @@ export type OpenState = {
 }
 
 /** Resolves to null if it saved. `overrides` are a colleague's words that the author has seen and decided against. */
-type Write = (overrides: string | undefined) => Promise<Obstacle | null>
+type Write = (overrides: string | undefined) => Promise<SaveObstacle | null>
 
 /** What differs between the cells of an entry and those of a cost. */
 export type CellContent = {
@@ -59,7 +59,7 @@ type CellEditorProps = {
   /** Until then it is invisible, and waits with its words selected, so that an input method can start in it. */
   isOpen: boolean
   onOpen: () => void
-  onClose: (move: Move, isSaved: boolean) => void
+  onClose: (move: CellExit, isSaved: boolean) => void
 }
 
 const Preview = ({ content, ...state }: OpenState & { content: CellContent }): ReactNode =>
@@ -75,8 +75,8 @@ export function CellEditor({ journal, content, isOpen, onOpen, onClose }: CellEd
   const form = useRef<HTMLFormElement>(null)
   const input = useRef<HTMLInputElement>(null)
   const draft = useDraft(journal, { ...content.draft, initial: UNTOUCHED, isOpen })
-  const [obstacle, setObstacle] = useState<Obstacle | null>(null)
-  const afterSubmit = useRef<Move>('stay')
+  const [obstacle, setObstacle] = useState<SaveObstacle | null>(null)
+  const afterSubmit = useRef<CellExit>('stay')
   const isLeaving = useRef(false)
   /** The selected words that an input method's composition replaces. */
   const replaced = useRef<{ words: Typed['words']; start: number; end: number } | null>(null)
@@ -106,13 +106,13 @@ export function CellEditor({ journal, content, isOpen, onOpen, onClose }: CellEd
     if (obstacle !== null) (sum ?? input.current)?.focus()
   }, [obstacle, needsSum])
 
-  const close = (move: Move, isSaved: boolean): void => {
+  const close = (move: CellExit, isSaved: boolean): void => {
     isLeaving.current = true
     draft.discard()
     onClose(move, isSaved)
   }
   /** Only 保存 or Enter, after the warning, overrides a colleague's words. */
-  const save = async (move: Move, wanted = typed, isConfirmed = false): Promise<void> => {
+  const save = async (move: CellExit, wanted = typed, isConfirmed = false): Promise<void> => {
     if (isLeaving.current) return undefined
     const write = content.writerOf(wanted, isConfirmed)
     if (write === null) return close(move, false)

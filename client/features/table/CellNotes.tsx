@@ -10,8 +10,8 @@ import type { DataColumn } from './cursor.ts'
 import { tableWords } from './messages.ts'
 import { OfferedOwner } from './ownerOffers/OfferedOwner.tsx'
 import { buttonsOf } from './review/answers.ts'
-import { reviewWords } from './review/messages.ts'
-import { questionText } from './review/questionText.ts'
+import { tableQuestionWords } from './review/messages.ts'
+import { questionPrompt } from './review/questionPrompt.ts'
 import type { RowNotes } from './rowNotes.ts'
 import type { ShownRow } from './rows.ts'
 
@@ -30,13 +30,13 @@ export function CellButton({ action, ...props }: { action: string } & ComponentP
 
 /** The row's open questions, each with its answers for those who can edit. */
 function Questions({ notes: { questions = [] }, editable, canJudge }: CellNotesProps) {
-  const words = useMessages(reviewWords)
+  const words = useMessages(tableQuestionWords)
   return questions.map((question) => {
     const { key } = question
     const all = editable ? buttonsOf(question) : []
     const offered = all.filter(({ isDecision }) => canJudge || !isDecision)
     const asksSum = question.kind === 'sum' && words.decide(question.sum.quote)
-    const text = questionText(question)
+    const text = questionPrompt(question)
     return (
       <small key={key} className="text-warn task-doubt task-question">
         {asksSum && editable && canJudge ? (

@@ -9,7 +9,7 @@ import type { DataColumn } from './cursor.ts'
 import type { CellInput } from './gridContext.ts'
 import { type GroupActions, GroupRow } from './GroupRow.tsx'
 import { tableWords } from './messages.ts'
-import { firstIndex, Row, type RowProps } from './Row.tsx'
+import { firstIndex, GridRow, type RowProps } from './GridRow.tsx'
 import type { NotesByRow, RowNotes } from './rowNotes.ts'
 import type { LowerGroupKind, ShownGroup } from './rows.ts'
 import type { ThreadsByGroup } from './useGroupThreads.ts'
@@ -108,7 +108,7 @@ function Group({ group, limit, top, bottom, onMore, ...state }: GroupProps) {
         active={cursor?.row === '' ? cursor.column : undefined}
       />
       {shown.map(([at, row]) => (
-        <Row
+        <GridRow
           key={row.id}
           {...{ row, term, columns, hasMenu, canJudge }}
           rowIndex={top + 1 + at}

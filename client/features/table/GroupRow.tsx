@@ -9,10 +9,10 @@ import { Button } from '../../ui/Button.tsx'
 import { festivalDays } from '../months/festivalDays.ts'
 import { monthWords } from '../months/messages.ts'
 import { CellButton } from './CellNotes.tsx'
-import type { Column } from './cursor.ts'
+import type { CursorColumn } from './cursor.ts'
 import { tableWords } from './messages.ts'
 import { sumText } from '../fieldEditor/readingText.ts'
-import { firstIndex } from './Row.tsx'
+import { firstIndex } from './GridRow.tsx'
 import type { ShownGroup } from './rows.ts'
 
 export type GroupActions = {
@@ -33,7 +33,7 @@ type GroupRowProps = {
   /** The number of data columns. The sum is in the last one. */
   width: number
   /** The active cell, if it is in this heading. */
-  active: Column | undefined
+  active: CursorColumn | undefined
   /** Null for a reader. */
   actions: GroupActions | null
 }
@@ -76,7 +76,7 @@ export function GroupRow(props: GroupRowProps) {
   const headings = TABLE_WORDS[useLanguage()]
   const { rows, sums, shared } = group
   const first = firstIndex(actions !== null)
-  const stop = (column: Column) => ({ 'data-cell': column, tabIndex: column === active ? 0 : -1 })
+  const stop = (column: CursorColumn) => ({ 'data-cell': column, tabIndex: column === active ? 0 : -1 })
   return (
     <div role="row" className="task-group" data-row="" aria-rowindex={rowIndex}>
       {actions && (

@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { Amount } from '#shared/plan/plan.ts'
-import { covers, sumsOf } from '#shared/reading/reader/sums.ts'
+import { covers, sumsByCurrency } from '#shared/reading/reader/sums.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import { runOperations } from '../../editor/commands/write.ts'
@@ -14,7 +14,7 @@ import type { GridContext } from './gridContext.ts'
 import { moneyWords } from './moneyMessages.ts'
 import { sumText } from '../fieldEditor/readingText.ts'
 import { RepeatedCostsDialog } from './RepeatedCostsDialog.tsx'
-import { tableOf } from './rows.ts'
+import { taskTableOfState } from './rows.ts'
 
 /** Null for those who cannot decide. */
 type Decide = ((operation: Operation) => void) | null
@@ -29,7 +29,7 @@ function Combination({ table, decide, note, onFindRepeats }: CombinationProps) {
   const entries = table.rows.flatMap(({ cost }) => cost ?? [])
   const costs = table.costs.map(({ amount }) => amount)
   if (entries.length === 0 || costs.length === 0) return null
-  const text = (amounts: readonly Amount[]): string => list(sumsOf(amounts).map(sumText))
+  const text = (amounts: readonly Amount[]): string => list(sumsByCurrency(amounts).map(sumText))
   const canInclude = covers(costs, entries)
   if (combination !== 'undecided' && !(isChanging && decide))
     return (
@@ -73,7 +73,7 @@ function Combination({ table, decide, note, onFindRepeats }: CombinationProps) {
 
 export function MoneyQuestions({ editor, typed, selection }: GridContext) {
   const words = useMessages(moneyWords)
-  const table = tableOf(typed)
+  const table = taskTableOfState(typed)
   const note = editor && typed.isWordsOnly ? words.forWriters : ''
   const [isChoosing, setChoosing] = useState(false)
   // The pressed button goes away.

@@ -7,20 +7,20 @@ import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Menu, MenuItem } from '../../ui/Menu.tsx'
 import { questionWords } from '../check/questionMessages.ts'
-import { type Column, isFocusFree } from './cursor.ts'
+import { type CursorColumn, isFocusFree } from './cursor.ts'
 import type { GridContext } from './gridContext.ts'
-import { lineAt, linesOf } from './lines.ts'
+import { lineAt, gridLinesOf } from './lines.ts'
 import { tableWords } from './messages.ts'
 import { moneyWords } from './moneyMessages.ts'
 import type { Questions } from './review/useQuestions.tsx'
-import { tableOf } from './rows.ts'
+import { taskTableOfState } from './rows.ts'
 
 type Props = { grid: GridContext; questions: Questions; onGo: (block: BlockId) => void }
 
 /** Goes to the next of these rows after the active cell. */
-function findNext({ groups, selection }: GridContext, rows: readonly TaskRow[], column: Column): void {
+function findNext({ groups, selection }: GridContext, rows: readonly TaskRow[], column: CursorColumn): void {
   const keys = new Set(rows.map(({ key }) => key))
-  const lines = linesOf(groups)
+  const lines = gridLinesOf(groups)
   const from = selection.cursor ? (lineAt(groups, selection.cursor)?.index ?? -1) + 1 : 0
   const next = [...lines.slice(from), ...lines].find(({ row }) => row && keys.has(row.key))
   if (next) selection.moveTo({ ...next.place, column })
@@ -34,7 +34,7 @@ export function OpenCount({ grid, questions, onGo }: Props): ReactNode {
   const words = useMessages(tableWords)
   const money = useMessages(moneyWords)
   const asking = useMessages(questionWords)
-  const { rows } = tableOf(grid.typed)
+  const { rows } = taskTableOfState(grid.typed)
   const unowned = rows.filter(({ entry }) => entry.owners.length === 0)
   const leftOut = rows.filter((row) => row.leftOut !== null)
   const sums = uncountedSums(grid.typed.plan)

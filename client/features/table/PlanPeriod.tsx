@@ -4,7 +4,7 @@ import { isoMonth, monthIndex, monthOf, yearOf } from '#shared/plan/calendar/day
 import { type MonthRange, planRange } from '#shared/plan/calendar/spans.ts'
 import { setPeriod } from '../../editor/commands/period.ts'
 import { commonWords } from '../../i18n/common.ts'
-import { formatMonths } from '../../i18n/dates.ts'
+import { formatMonthRange } from '../../i18n/dates.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
@@ -83,7 +83,7 @@ export function PlanPeriod({ editor, typed }: Pick<GridContext, 'editor' | 'type
   const [anchor, setAnchor] = useState<HTMLElement | null>(null)
   const [thisYear] = useState(() => new Date().getFullYear())
   const range = planRange(typed.plan)
-  const months = range && formatMonths(isoMonth(range.from), isoMonth(range.to), currentLanguage())
+  const months = range && formatMonthRange(isoMonth(range.from), isoMonth(range.to), currentLanguage())
   const mayChange = editor !== null && !typed.isWordsOnly
   if (months === null && !mayChange) return null
   const initial = range ?? planRange(typed.plan, thisYear)

@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { type ReactNode, useState } from 'react'
 import type { Sum } from '#shared/plan/plan.ts'
 import { withoutRepeats } from '#shared/questions/combination.ts'
-import { sumsOf } from '#shared/reading/reader/sums.ts'
+import { sumsByCurrency } from '#shared/reading/reader/sums.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
@@ -14,7 +14,7 @@ import { giveAnswer, type Unanswered } from '../answers/giveAnswer.ts'
 import { answerWords } from '../answers/messages.ts'
 import { sumText } from '../fieldEditor/readingText.ts'
 import { moneyWords } from './moneyMessages.ts'
-import { tableOf } from './rows.ts'
+import { taskTableOfState } from './rows.ts'
 
 type Props = { editor: Editor; typed: TypedPlanState; onAnswered: () => void; onClose: () => void }
 
@@ -28,7 +28,7 @@ export function RepeatedCostsDialog({ editor, typed, onAnswered, onClose }: Prop
   const lang = usePlanLang()
   const [ticks, setTicks] = useState<ReadonlyMap<string, boolean>>(new Map())
   const [unanswered, setUnanswered] = useState<Unanswered | null>(null)
-  const { rows, costs } = tableOf(typed)
+  const { rows, costs } = taskTableOfState(typed)
   const isTicked = (sum: Sum): boolean => ticks.get(keyOf(sum)) === true
   const repeats = costs.filter(isTicked)
   const counted = [
@@ -65,7 +65,7 @@ export function RepeatedCostsDialog({ editor, typed, onAnswered, onClose }: Prop
         />
       ))}
       <p className="strong" role="status">
-        {words.inAll(list(sumsOf(counted).map(sumText)))}
+        {words.inAll(list(sumsByCurrency(counted).map(sumText)))}
       </p>
       {unanswered && (
         <p className="note tone-warn" role="alert">

@@ -10,7 +10,7 @@ import { Button } from '../../ui/Button.tsx'
 import { Popover } from '../../ui/Popover.tsx'
 import { RestoredHint } from '../../ui/RestoredHint.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
-import type { Obstacle } from '../fieldEditor/saveFields.ts'
+import type { SaveObstacle } from '../fieldEditor/saveFields.ts'
 import { moneyWords } from './moneyMessages.ts'
 import { SumReading } from '../answers/SumReading.tsx'
 
@@ -40,7 +40,7 @@ export function StatedBudgetForm({
   const common = useMessages(commonWords)
   const id = useId()
   const [initial] = useState(stated)
-  const [obstacle, setObstacle] = useState<Obstacle | null>(null)
+  const [obstacle, setObstacle] = useState<SaveObstacle | null>(null)
   const draft = useDraft(journal, {
     name: 'total budget',
     label: say.setStated,

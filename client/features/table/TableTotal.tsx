@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { ceilingOf, type Sum } from '#shared/plan/plan.ts'
 import { hasKeptBudgets } from '#shared/reading/budget/kept.ts'
-import { sumsOf } from '#shared/reading/reader/sums.ts'
+import { sumsByCurrency } from '#shared/reading/reader/sums.ts'
 import { sumWords } from '#shared/reading/table/costRows.ts'
 import { excessOf, type TaskTable } from '#shared/reading/table/table.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -10,7 +10,7 @@ import { Button } from '../../ui/Button.tsx'
 import type { GridContext } from './gridContext.ts'
 import { moneyWords } from './moneyMessages.ts'
 import { sumText } from '../fieldEditor/readingText.ts'
-import { tableOf } from './rows.ts'
+import { taskTableOfState } from './rows.ts'
 import { StatedBudgetForm } from './StatedBudgetForm.tsx'
 
 /** What is counted so far. Until the costs are known to include the entries or not, the two stay apart. */
@@ -21,7 +21,9 @@ function Planned({ table }: { table: TaskTable }) {
   const planned = list(totals.map(sumText))
   if (combination === 'undecided')
     return (
-      <strong>{words.apart(planned, list(sumsOf(costs.map(({ amount }) => amount)).map(sumText)))}</strong>
+      <strong>
+        {words.apart(planned, list(sumsByCurrency(costs.map(({ amount }) => amount)).map(sumText)))}
+      </strong>
     )
   if (totals.length > 0)
     return (
@@ -44,7 +46,7 @@ type TableTotalProps = Pick<GridContext, 'journal' | 'editor' | 'typed'> & {
 export function TableTotal({ journal, editor, typed, onFindSums }: TableTotalProps) {
   const words = useMessages(moneyWords)
   const [anchor, setAnchor] = useState<HTMLElement | null>(null)
-  const table = tableOf(typed)
+  const table = taskTableOfState(typed)
   const { totals, stated } = table
   const { budget } = typed.plan
   // The table asks about a sum that may be the budget, so the head leads there instead of asking for it again.

@@ -16,7 +16,7 @@ import { useStage } from '../../sync/session/useStage.ts'
 import { useMemberNames } from '../../ui/useNames.ts'
 import { useFrozenCopy } from '../export/frozenCopy.ts'
 import { useKeptBudgets } from '../export/keptBudgets.ts'
-import { AddMenu } from './AddMenu.tsx'
+import { AddRowMenu } from './AddRowMenu.tsx'
 import { useCommands } from './commands/useCommands.tsx'
 import { type Cursor, dataColumns } from './cursor.ts'
 import { Grid } from './Grid.tsx'
@@ -27,10 +27,10 @@ import { MoneyQuestions } from './MoneyQuestions.tsx'
 import { OpenCount } from './OpenCount.tsx'
 import { PlanPeriod } from './PlanPeriod.tsx'
 import { useQuestions } from './review/useQuestions.tsx'
-import { type PlanText, useRowChanges } from './rowChanges.ts'
+import { type FrontAndBlocks, useRowChanges } from './rowChanges.ts'
 import { useOwnerOffers } from './ownerOffers/useOwnerOffers.ts'
 import { mergeNotes, useRowNotes } from './rowNotes.ts'
-import { type KnownRows, tableOf, useGroups } from './rows.ts'
+import { type KnownRows, taskTableOfState, useGroups } from './rows.ts'
 import { TableHead } from './TableHead.tsx'
 import { TableTotal } from './TableTotal.tsx'
 import { useBulkEditing } from './useBulkEditing.tsx'
@@ -52,7 +52,7 @@ export type TaskTableProps = {
   /** Absent for a private copy, which has no comments. */
   comments?: { commenting: Commenting; isOpen: boolean }
   /** The text that a private copy began with. */
-  base?: PlanText
+  base?: FrontAndBlocks
   yearPage?: string | undefined
   onGo: (block: BlockId) => void
 }
@@ -74,7 +74,7 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
   const typed = open?.typed ?? held?.typed ?? live
   const grouping = open?.grouping ?? chosenGrouping
   const addingTo = open?.newRow ? open.cursor.group : held?.addingTo
-  const table = tableOf(typed)
+  const table = taskTableOfState(typed)
   const columns = dataColumns(table.rows.some(({ kind }) => kind === 'goal'))
   const isEmpty = table.rows.length + table.costs.length === 0
   const { journal } = session
@@ -173,7 +173,7 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
         />
       )}
       {bulk.element}
-      {editor && <AddMenu {...{ grid, all }} />}
+      {editor && <AddRowMenu {...{ grid, all }} />}
       {questions.element}
       {rowActions.element}
       {commands.dialog}

@@ -3,12 +3,12 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { parseField } from '#shared/reading/reader/entries.ts'
 import { frequencyPhrase, isAllYear } from '#shared/reading/reader/values.ts'
 import { onOneLine } from '#shared/reading/table/cells.ts'
-import type { Changes } from '../fieldEditor/draft.ts'
+import type { FormChanges } from '../fieldEditor/draft.ts'
 import type { OpenedEntry } from '../fieldEditor/openEntry.ts'
-import type { Column, DataColumn } from './cursor.ts'
+import type { CursorColumn, DataColumn } from './cursor.ts'
 import type { ShownRow } from './rows.ts'
 
-export function isEditable({ kind, columns }: ShownRow, column: Column): column is DataColumn {
+export function isEditable({ kind, columns }: ShownRow, column: CursorColumn): column is DataColumn {
   if (columns?.every((one) => one !== column)) return false
   return column === 'target' ? kind === 'goal' : ['title', 'time', 'owners', 'budget'].includes(column)
 }
@@ -24,7 +24,7 @@ export const editedPart = ({ sentence }: OpenedEntry, title: string): string =>
   sentence.includes('\n') && title !== '' && sentence.includes(title) ? title : sentence
 
 /** The sentence with these words in place of `part`. Unchanged words keep their line breaks. */
-export const withPart = ({ sentence }: OpenedEntry, part: string, words: string): string =>
+export const sentenceWithPart = ({ sentence }: OpenedEntry, part: string, words: string): string =>
   words.trim() === '' ? '' : words === onOneLine(part) ? sentence : sentence.replace(part, () => words)
 
 /** The time cell holds an item's frequency if it has no other time. */
@@ -48,7 +48,7 @@ export function fieldOfCell(
 }
 
 /** The new words replace what the cell held: 每月 in place of 3月 leaves no month. 全年 does not say how often. */
-export function changesOfCell(opened: OpenedEntry, column: DataColumn, words: string): Changes {
+export function changesOfCell(opened: OpenedEntry, column: DataColumn, words: string): FormChanges {
   const old = wordsOfCell(opened, column)
   const held = shownIn(opened, 'due') ? 'due' : 'frequency'
   const replaced = column === 'time' && old !== '' && !isAllYear(words.trim()) && { [held]: '' }

@@ -8,13 +8,13 @@ import { previewEdits } from '#shared/writing/write.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 import { messagesNow } from '../../i18n/messages.ts'
-import { changedSpans, MarkedText } from '../fieldEditor/MarkedText.tsx'
+import { changedSpans, MarkedSentences } from '../fieldEditor/MarkedSentences.tsx'
 import { fieldFormWords } from '../fieldEditor/messages.ts'
-import { type Obstacle, saveOperation } from '../fieldEditor/saveFields.ts'
+import { type SaveObstacle, saveOperation } from '../fieldEditor/saveFields.ts'
 import type { CellContent, OpenState, Typed } from './CellEditor.tsx'
 import type { GridContext } from './gridContext.ts'
 import { moneyWords } from './moneyMessages.ts'
-import { type ShownRow, tableOf } from './rows.ts'
+import { type ShownRow, taskTableOfState } from './rows.ts'
 import { SumReading } from '../answers/SumReading.tsx'
 
 type CostCell = Pick<GridContext, 'latest'> & {
@@ -29,7 +29,7 @@ type CostCell = Pick<GridContext, 'latest'> & {
 }
 
 export function costCell({ editor, text, row, block, column, label, latest }: CostCell): CellContent {
-  const { totals, stated, lang } = tableOf(text)
+  const { totals, stated, lang } = taskTableOfState(text)
   const { examples } = moneyWords[lang]
   const { columns, costs } = TABLE_WORDS[currentLanguage()]
   const initial = row?.cells[column] ?? ''
@@ -40,7 +40,7 @@ export function costCell({ editor, text, row, block, column, label, latest }: Co
     changes: column === 'title' ? { what: words } : { budget: words },
   })
 
-  const write = (words: string, budget: string, overrides: string | undefined): Obstacle | null => {
+  const write = (words: string, budget: string, overrides: string | undefined): SaveObstacle | null => {
     if (row === undefined)
       return saveOperation(editor, {
         type: 'add',
@@ -89,7 +89,11 @@ export function costCell({ editor, text, row, block, column, label, latest }: Co
           <div className="stack gap-1 fix-outcome">
             <p className="hint">{messagesNow(fieldFormWords).result}</p>
             {edits.map((edit) => (
-              <MarkedText key={edit.block} text={edit.text} marked={changedSpans(edit.before, edit.text)} />
+              <MarkedSentences
+                key={edit.block}
+                text={edit.text}
+                marked={changedSpans(edit.before, edit.text)}
+              />
             ))}
           </div>
         )}

@@ -5,19 +5,19 @@ const WITHOUT_TARGET = DATA_COLUMNS.filter((column) => column !== 'target')
 
 export type DataColumn = (typeof DATA_COLUMNS)[number]
 /** `add` is the ＋ of a group's heading. */
-export type Column = DataColumn | 'select' | 'add' | 'go' | 'more'
+export type CursorColumn = DataColumn | 'select' | 'add' | 'go' | 'more'
 /** `row` is a row's `id`, or '' for the group's heading. A row may be in several groups. */
-export type Place = { group: string; row: string }
-export type Cursor = Place & { column: Column }
+export type GridPlace = { group: string; row: string }
+export type Cursor = GridPlace & { column: CursorColumn }
 
 export const dataColumns = (hasTargets: boolean): readonly DataColumn[] =>
   hasTargets ? DATA_COLUMNS : WITHOUT_TARGET
 
-export const isDataColumn = (column: Column): column is DataColumn =>
+export const isDataColumn = (column: CursorColumn): column is DataColumn =>
   DATA_COLUMNS.some((one) => one === column)
 
 /** Whether a range can include this cell. */
-export const isDataCell = (at: Cursor | null): at is Place & { column: DataColumn } =>
+export const isDataCell = (at: Cursor | null): at is GridPlace & { column: DataColumn } =>
   at !== null && at.row !== '' && isDataColumn(at.column)
 
 export const isSameCell = (a: Cursor | null, b: Cursor | null): boolean =>
@@ -29,11 +29,13 @@ const attribute = (element: Element, name: string): string | null =>
 export function cursorAt(target: EventTarget | null): Cursor | null {
   if (!(target instanceof Element)) return null
   const [group, row, column] = ['data-group', 'data-row', 'data-cell'].map((name) => attribute(target, name))
-  return group == null || row == null || column == null ? null : { group, row, column: column as Column }
+  return group == null || row == null || column == null
+    ? null
+    : { group, row, column: column as CursorColumn }
 }
 
 /** The stops of a row, from left to right. */
-export function stopsAt(grid: Element | null, { group, row }: Place): HTMLElement[] {
+export function stopsAt(grid: Element | null, { group, row }: GridPlace): HTMLElement[] {
   const line = grid?.querySelector(`[data-group="${CSS.escape(group)}"] [data-row="${CSS.escape(row)}"]`)
   return [...(line?.querySelectorAll<HTMLElement>('[data-cell]') ?? [])]
 }
@@ -44,7 +46,8 @@ export const isShown = (cell: HTMLElement): boolean => getComputedStyle(cell).di
 /** The row's title stands in for a cell that it does not show. */
 export function elementAt(grid: Element | null, at: Cursor): HTMLElement | undefined {
   const stops = stopsAt(grid, at)
-  const named = (column: Column) => stops.find((cell) => cell.dataset['cell'] === column && isShown(cell))
+  const named = (column: CursorColumn) =>
+    stops.find((cell) => cell.dataset['cell'] === column && isShown(cell))
   return named(at.column) ?? named('title')
 }
 

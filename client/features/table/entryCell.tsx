@@ -6,22 +6,22 @@ import { onOneLine } from '#shared/reading/table/cells.ts'
 import { MonthButtons } from '../../editor/toolbar/MonthButtons.tsx'
 import { messagesNow } from '../../i18n/messages.ts'
 import {
-  type Changes,
+  type FormChanges,
   draftBasisOf,
   draftNameOf,
-  draftOf,
-  typedWords,
+  entryDraftOf,
+  unsavedWords,
   withPickedMonth,
 } from '../fieldEditor/draft.ts'
 import { DraftOutcome, ObstacleNote } from '../fieldEditor/DraftOutcome.tsx'
 import { FieldReading } from '../fieldEditor/FieldReading.tsx'
 import { requestedField } from '../fieldEditor/fieldWords.ts'
 import { fieldFormWords } from '../fieldEditor/messages.ts'
-import { monthsIn, peopleOf } from '../fieldEditor/offers.ts'
+import { monthsOfDueWords, peopleOf } from '../fieldEditor/offers.ts'
 import type { OpenedEntry } from '../fieldEditor/openEntry.ts'
 import { saveFields } from '../fieldEditor/saveFields.ts'
 import type { CellContent, OpenState, Typed } from './CellEditor.tsx'
-import { changesOfCell, editedPart, fieldOfCell, withPart, wordsOfCell } from './cellFields.ts'
+import { changesOfCell, editedPart, fieldOfCell, sentenceWithPart, wordsOfCell } from './cellFields.ts'
 import type { DataColumn } from './cursor.ts'
 import { PeopleButtons, withFullName } from './PeopleButtons.tsx'
 
@@ -36,7 +36,7 @@ type EntryCell = {
   title: string
   members: readonly string[]
   /** Fields that a new row takes from its group. */
-  preset: Changes | undefined
+  preset: FormChanges | undefined
 }
 
 export function entryCell(cell: EntryCell): CellContent {
@@ -46,9 +46,9 @@ export function entryCell(cell: EntryCell): CellContent {
   const initial = column === 'title' ? onOneLine(part) : wordsOfCell(opened, column)
   const people = (): string[] => (column === 'owners' ? peopleOf(members, plan) : [])
   const fullWords = (words: string): string =>
-    column === 'title' ? withPart(opened, part, words) : withFullName(people(), words, plan.lang)
+    column === 'title' ? sentenceWithPart(opened, part, words) : withFullName(people(), words, plan.lang)
   /** Retyping a cell's words may confirm them, so only an untouched cell has no changes. */
-  const changesOf = ({ words, beside }: Typed): Changes => ({
+  const changesOf = ({ words, beside }: Typed): FormChanges => ({
     ...(words === null || (words === '' && initial === '')
       ? {}
       : { ...preset, ...changesOfCell(opened, column, fullWords(words)) }),
@@ -60,7 +60,7 @@ export function entryCell(cell: EntryCell): CellContent {
     // Saving a cell as it is answers a doubt about its words.
     const isAnswer = isConfirmed && doubtedField(opened.reading) === fieldOfCell(opened, column, words)
     const changes = changesOf(isAnswer ? { ...typed, words } : typed)
-    const draft = draftOf(opened, changes, typed.keepsSentence)
+    const draft = entryDraftOf(opened, changes, typed.keepsSentence)
     const isSameTitle = column === 'title' && changes.what === opened.sentence
     if (Object.keys(draft.words).length === 0 || isSameTitle) return null
     return (overrides) => saveFields(editor, draft, { overrides })
@@ -69,7 +69,7 @@ export function entryCell(cell: EntryCell): CellContent {
   const preview = ({ typed, obstacle, id, type, pick }: OpenState): ReactNode => {
     const value = typed.words ?? initial
     const changes = changesOf(typed)
-    const draft = draftOf(opened, changes, typed.keepsSentence)
+    const draft = entryDraftOf(opened, changes, typed.keepsSentence)
     const field = fieldOfCell(opened, column, value)
     const written = field === 'what' ? '' : (draft.words[field] ?? value.trim())
     return (
@@ -86,7 +86,7 @@ export function entryCell(cell: EntryCell): CellContent {
         {column === 'time' && (
           <MonthButtons
             plan={plan}
-            chosen={monthsIn(value)}
+            chosen={monthsOfDueWords(value)}
             onPick={(month) => pick(withPickedMonth(opened, value, month))}
           />
         )}
@@ -122,7 +122,7 @@ export function entryCell(cell: EntryCell): CellContent {
       name: `cell ${column} ${draftNameOf(opened)} ${preset?.owners ?? ''}`,
       label: heading,
       words: (typed) =>
-        typedWords(opened, changesOf(typed.words === initial ? { ...typed, words: null } : typed)),
+        unsavedWords(opened, changesOf(typed.words === initial ? { ...typed, words: null } : typed)),
       basis: () => draftBasisOf(opened),
     },
     writerOf,

@@ -5,7 +5,7 @@ import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import type { Cursor, DataColumn } from './cursor.ts'
 import type { ShownGroup, ShownRow } from './rows.ts'
-import type { Notices } from './useNotices.tsx'
+import type { TableNotices } from './useNotices.tsx'
 import type { GridSelection } from './useSelection.ts'
 
 /** The cell that has an input. A `row` of null is a new row at the end of the group. */
@@ -34,7 +34,7 @@ export type GridContext = {
   columns: readonly DataColumn[]
   selection: GridSelection
   cells: CellEditing
-  notices: Notices
+  notices: TableNotices
   /**
    * These rows as the editor has them now; undefined for one that is gone. The screen can be two seconds behind a
    * colleague's edit, so a command takes its entries from here.

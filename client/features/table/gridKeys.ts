@@ -6,7 +6,7 @@ import { isImeKey } from '../../lib/ime.ts'
 import { isShortcut } from '../../lib/shortcuts.ts'
 import { controlsIn, type Cursor, cursorAt, elementAt, focusCell, isDataCell } from './cursor.ts'
 import type { GridContext, GridHandlers } from './gridContext.ts'
-import { destination, lineAt, linesBetween, linesOf, rowsOf } from './lines.ts'
+import { destination, lineAt, linesBetween, gridLinesOf, actionableRows } from './lines.ts'
 import type { Activate } from './useRowActions.tsx'
 
 /** ←, → and Tab go through the buttons inside a cell, and Escape returns to the cell. */
@@ -39,7 +39,8 @@ function move(
   if (extendsRange) selection.extendTo(to)
   else {
     selection.moveTo(to)
-    if (shiftKey && editor && to.row !== at.row) selection.tick(rowsOf(linesBetween(groups, at, to)), true)
+    if (shiftKey && editor && to.row !== at.row)
+      selection.tick(actionableRows(linesBetween(groups, at, to)), true)
   }
   return true
 }
@@ -63,7 +64,7 @@ function handle(grid: GridContext, activate: Activate, event: KeyboardEvent): bo
     if (selection.kind === 'range') selection.tick(selection.rows, true)
     else selection.toggle(at, false)
   } else if (isShortcut(event.nativeEvent, 'selectAll')) {
-    const places = linesOf(groups).flatMap(({ row, place }) => (row ? place : []))
+    const places = gridLinesOf(groups).flatMap(({ row, place }) => (row ? place : []))
     selection.selectCells(places, columns)
   } else if (key === 'Escape' && selection.kind !== 'cell') selection.clear()
   else return false

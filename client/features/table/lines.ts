@@ -1,41 +1,41 @@
 /** The grid's headings and rows in screen order, and the ways between them. */
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { type Column, type Cursor, cursorAt, isShown, type Place, stopsAt } from './cursor.ts'
+import { type CursorColumn, type Cursor, cursorAt, isShown, type GridPlace, stopsAt } from './cursor.ts'
 import type { ShownGroup, ShownRow } from './rows.ts'
 
 type Groups = readonly ShownGroup[]
 /** A heading has no `row`. */
-export type Line = { group: ShownGroup; row: ShownRow | undefined; index: number; place: Place }
+export type GridLine = { group: ShownGroup; row: ShownRow | undefined; index: number; place: GridPlace }
 
 const PAGE_ROWS = 10
 /** A heading's other cells are part of its title, so a move down another column passes it. */
-const HEADING_COLUMNS: readonly Column[] = ['select', 'title', 'budget']
+const HEADING_COLUMNS: readonly CursorColumn[] = ['select', 'title', 'budget']
 
-export const linesOf = memoizeWeak((groups: Groups): Line[] =>
+export const gridLinesOf = memoizeWeak((groups: Groups): GridLine[] =>
   groups
     .flatMap((group) => [undefined, ...group.rows].map((row) => ({ group, row })))
     .map(({ group, row }, index) => ({ group, row, index, place: { group: group.key, row: row?.id ?? '' } })),
 )
 
-const linesByRow = memoizeWeak((groups: Groups) => Map.groupBy(linesOf(groups), ({ place }) => place.row))
+const linesByRow = memoizeWeak((groups: Groups) => Map.groupBy(gridLinesOf(groups), ({ place }) => place.row))
 
 /** Follows a row that has changed its group. Undefined if the row is gone. */
-export function lineAt(groups: Groups, { group, row }: Place): Line | undefined {
+export function lineAt(groups: Groups, { group, row }: GridPlace): GridLine | undefined {
   const lines = linesByRow(groups).get(row) ?? []
   return lines.find(({ place }) => place.group === group) ?? (row === '' ? undefined : lines[0])
 }
 
 /** The rows from one place to another in screen order, with both ends and without headings. */
-export function linesBetween(groups: Groups, from: Place, to: Place): Line[] {
+export function linesBetween(groups: Groups, from: GridPlace, to: GridPlace): GridLine[] {
   const [first, last] = [lineAt(groups, from), lineAt(groups, to)]
   if (first === undefined || last === undefined) return []
-  return linesOf(groups)
+  return gridLinesOf(groups)
     .slice(Math.min(first.index, last.index), Math.max(first.index, last.index) + 1)
     .filter(({ row }) => row !== undefined)
 }
 
 /** The rows that a command can act on. One that is in several groups is listed once. */
-export const rowsOf = (lines: readonly Line[]): ShownRow[] => [
+export const actionableRows = (lines: readonly GridLine[]): ShownRow[] => [
   ...new Set(lines.flatMap(({ row }) => (row && !row.isDeleted ? row : []))),
 ]
 
@@ -44,14 +44,14 @@ type MoveOptions = {
   isToEdge?: boolean
   skipsHeadings?: boolean
   /** The columns that a sideways move may reach. The default is every stop that the row shows. */
-  columns?: readonly Column[]
+  columns?: readonly CursorColumn[]
 }
 
 const SIDEWAYS: Record<string, number> = { ArrowLeft: -1, ArrowRight: 1, Home: -Infinity, End: Infinity }
 const DOWN: Record<string, number> = { ArrowUp: -1, ArrowDown: 1, PageUp: -PAGE_ROWS, PageDown: PAGE_ROWS }
 
 /** Ctrl+Home and Ctrl+End go to the first and the last cell with data. */
-const CORNERS: Record<string, Column> = { Home: 'title', End: 'budget' }
+const CORNERS: Record<string, CursorColumn> = { Home: 'title', End: 'budget' }
 
 const stepIn = <T>(stops: readonly T[], from: number, step: number): T | undefined =>
   stops[Math.max(0, Math.min(stops.length - 1, from + step))]
@@ -78,6 +78,6 @@ export function destination(
   }
   const column = CORNERS[key] ?? (from.column === 'add' ? 'title' : from.column)
   const hasHeadings = !skipsHeadings && HEADING_COLUMNS.includes(column)
-  const stops = linesOf(groups).filter((line) => hasHeadings || line.row !== undefined || line === own)
+  const stops = gridLinesOf(groups).filter((line) => hasHeadings || line.row !== undefined || line === own)
   return { ...(stepIn(stops, stops.indexOf(own), distance) ?? own).place, column }
 }

@@ -12,9 +12,9 @@ import { hasSameCells, matchRows } from '#shared/reading/reader/matchRows.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import type { NotesByRow, RowNotes } from './rowNotes.ts'
-import { type PlainRow, rowsByBlock, tableOf, withCosts } from './rows.ts'
+import { type PlainRow, rowsByBlock, taskTableOfState, withCosts } from './rows.ts'
 
-export type PlanText = { front: Front; blocks: readonly Block[] }
+export type FrontAndBlocks = { front: Front; blocks: readonly Block[] }
 
 /** `deleted` are rows that only the other version has. */
 type RowChanges = { notes: NotesByRow; deleted: readonly PlainRow[] }
@@ -22,8 +22,8 @@ type RowChanges = { notes: NotesByRow; deleted: readonly PlainRow[] }
 const NO_CHANGES: RowChanges = { notes: new Map(), deleted: [] }
 const NO_CELLS: Cells = { title: '', target: '', time: '', frequency: '', owners: '', budget: '' }
 
-const tableIn = memoizeWeak(({ front, blocks }: PlanText) =>
-  tableOf({ plan: readPlan(front, blocks), blocks }),
+const tableIn = memoizeWeak(({ front, blocks }: FrontAndBlocks) =>
+  taskTableOfState({ plan: readPlan(front, blocks), blocks }),
 )
 
 /** `block` is the nearest one that the text still has, if that is known. */
@@ -41,8 +41,8 @@ const deletedRow = (key: string, block: BlockId, title: string): PlainRow => ({
   isDeleted: true,
 })
 
-function suggestedChanges(typed: TypedPlanState, base: PlanText): RowChanges {
-  const [before, after] = [withCosts(tableIn(base)), withCosts(tableOf(typed))]
+function suggestedChanges(typed: TypedPlanState, base: FrontAndBlocks): RowChanges {
+  const [before, after] = [withCosts(tableIn(base)), withCosts(taskTableOfState(typed))]
   const matches = matchRows(before, after)
   const kept = new Set(matches.values())
   const notes = new Map<string, RowNotes>()
@@ -106,7 +106,7 @@ function conflictChanges(typed: TypedPlanState, conflicts: readonly OpenConflict
 export function useRowChanges(
   typed: TypedPlanState,
   session: PlanSession,
-  base: PlanText | undefined,
+  base: FrontAndBlocks | undefined,
 ): RowChanges {
   const conflicts = useSyncExternalStore(session.conflicts.subscribe, session.conflicts.get)
   return useMemo(() => {

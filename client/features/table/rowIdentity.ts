@@ -1,7 +1,7 @@
 /** Gives the table's rows ids that last from one reading to the next. */
-import { matchRows, type Row as MatchedRow } from '#shared/reading/reader/matchRows.ts'
+import { matchRows, type MatchableRow } from '#shared/reading/reader/matchRows.ts'
 
-type Row = MatchedRow & { key: string }
+type Row = MatchableRow & { key: string }
 
 /** The rows of one reading. `used` has every id so far, so that a new row never inherits a deleted row's tick. */
 export type Identified<R extends Row> = { rows: readonly (R & { id: string })[]; used: ReadonlySet<string> }

@@ -3,8 +3,8 @@ import { useMemo, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import type { Entry } from '#shared/reading/budget/total.ts'
-import { sumsOf } from '#shared/reading/reader/sums.ts'
+import type { BudgetEntry } from '#shared/reading/budget/total.ts'
+import { sumsByCurrency } from '#shared/reading/reader/sums.ts'
 import { withoutStruck } from '#shared/reading/reader/text.ts'
 import { type CostRow, costRows } from '#shared/reading/table/costRows.ts'
 import { type Grouping, groupRows, type GroupSubject, type TaskGroup } from '#shared/reading/table/groups.ts'
@@ -17,7 +17,7 @@ import { createIdentifier, type Identified, identify } from './rowIdentity.ts'
 /** A cost has a `sum` instead of an `entry`. `key` is unique in one reading, and may be another row's in the next. */
 export type PlainRow = Omit<TaskRow, 'entry' | 'kind'> &
   RowRef & {
-    entry?: Entry
+    entry?: BudgetEntry
     sum?: Sum
     /** The only cells that it has. The others are blank and cannot be edited. */
     columns?: readonly DataColumn[]
@@ -34,8 +34,9 @@ type Group<Row> = (GroupSubject | { kind: LowerGroupKind }) &
 type PlainGroup = Group<PlainRow>
 export type ShownGroup = Group<ShownRow>
 
-export const tableOf = memoizeWeak(({ plan, blocks }: Pick<TypedPlanState, 'plan' | 'blocks'>): TaskTable =>
-  taskTableOf(plan, withoutStruck(blocks)),
+export const taskTableOfState = memoizeWeak(
+  ({ plan, blocks }: Pick<TypedPlanState, 'plan' | 'blocks'>): TaskTable =>
+    taskTableOf(plan, withoutStruck(blocks)),
 )
 
 export const withCosts = (table: TaskTable): (TaskRow | CostRow)[] => [...table.rows, ...costRows(table)]
@@ -43,7 +44,7 @@ export const withCosts = (table: TaskTable): (TaskRow | CostRow)[] => [...table.
 /** The table's rows by block. In a table of the text, an entry belongs to every cell of its row. */
 export const rowsByBlock = memoizeWeak((typed: TypedPlanState) => {
   const lines = new Map(typed.blocks.map(({ id, cell }) => [id, cell ? `${cell.table} ${cell.row}` : id]))
-  const byLine = Map.groupBy(withCosts(tableOf(typed)), ({ block }) => lines.get(block))
+  const byLine = Map.groupBy(withCosts(taskTableOfState(typed)), ({ block }) => lines.get(block))
   return (block: BlockId): readonly (TaskRow | CostRow)[] => byLine.get(lines.get(block)) ?? []
 })
 
@@ -52,7 +53,7 @@ const COST_COLUMNS: readonly DataColumn[] = ['title', 'budget']
 const costGroup = memoizeWeak((table: TaskTable): PlainGroup => ({
   kind: 'costs',
   key: 'costs',
-  sums: sumsOf(table.costs.map(({ amount }) => amount)),
+  sums: sumsByCurrency(table.costs.map(({ amount }) => amount)),
   shared: 0,
   rows: costRows(table).map((row) => ({ ...row, columns: COST_COLUMNS })),
 }))
@@ -87,8 +88,8 @@ export function useGroups(
   const [identifyNext] = useState(() => createIdentifier<PlainRow>(earlier))
   return useMemo((): Groups => {
     const groupsOf = (state: TypedPlanState): PlainGroup[] => [
-      ...groupRows(tableOf(state), grouping, members),
-      costGroup(tableOf(state)),
+      ...groupRows(taskTableOfState(state), grouping, members),
+      costGroup(taskTableOfState(state)),
       { kind: 'deleted', key: 'deleted', sums: [], shared: 0, rows: deleted },
     ]
     const plain = groupsOf(typed)

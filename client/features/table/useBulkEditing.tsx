@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { type Changes, draftOf } from '../fieldEditor/draft.ts'
+import { type FormChanges, entryDraftOf } from '../fieldEditor/draft.ts'
 import { fieldFormWords } from '../fieldEditor/messages.ts'
 import { peopleOf } from '../fieldEditor/offers.ts'
 import type { OpenedEntry } from '../fieldEditor/openEntry.ts'
@@ -17,9 +17,9 @@ import type { ShownRow } from './rows.ts'
 type BulkEditing = { rename: GroupActions['rename']; element: ReactNode }
 
 /** The exact day that a new time takes from an entry. A change in bulk has no preview that would show it. */
-function lostDay(opened: OpenedEntry, changes: Changes): string | null {
+function lostDay(opened: OpenedEntry, changes: FormChanges): string | null {
   const day = opened.reading?.time
-  return day && changes.due !== undefined && !draftOf(opened, changes).reading?.time ? day : null
+  return day && changes.due !== undefined && !entryDraftOf(opened, changes).reading?.time ? day : null
 }
 
 /** The bar of the ticked rows, and the edits of several rows in one undo step. */
@@ -32,7 +32,7 @@ export function useBulkEditing(grid: GridContext, barButtons: ReactNode): BulkEd
   const shown = (): ShownRow[] => groups.flatMap(({ rows }) => rows)
   const selected = selection.kind === 'rows' ? selection.rows : []
 
-  const write = (all: readonly ShownRow[], changesFor: (opened: OpenedEntry) => Changes): void => {
+  const write = (all: readonly ShownRow[], changesFor: (opened: OpenedEntry) => FormChanges): void => {
     if (editor === null) return
     const lostDays: string[] = []
     const rows = all.filter(({ kind }) => kind !== 'cost')

@@ -14,9 +14,9 @@ import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { commonWords } from '../../i18n/common.ts'
 import type { Journal } from '../../sync/record/journal.ts'
-import type { Changes } from '../fieldEditor/draft.ts'
+import type { FormChanges } from '../fieldEditor/draft.ts'
 import { openEntry } from '../fieldEditor/openEntry.ts'
-import { type CellContent, CellEditor, type Move } from './CellEditor.tsx'
+import { type CellContent, CellEditor, type CellExit } from './CellEditor.tsx'
 import { isEditable, undecidedTime } from './cellFields.ts'
 import { costCell } from './costCell.tsx'
 import { type Cursor, isTouch } from './cursor.ts'
@@ -26,7 +26,7 @@ import { destination, lineAt } from './lines.ts'
 import type { ShownGroup } from './rows.ts'
 import type { GridSelection } from './useSelection.ts'
 
-type NewRow = ((EntryRef & { adding: NewEntry }) | CostRef) & { preset: Changes }
+type NewRow = ((EntryRef & { adding: NewEntry }) | CostRef) & { preset: FormChanges }
 /** The table keeps its reading and grouping while a cell is open, so that nothing moves or hides that cell. */
 export type OpenCell = { typed: TypedPlanState; grouping: Grouping; cursor: Cursor; newRow?: NewRow }
 
@@ -103,7 +103,7 @@ export function useCellEditing({
     setOpen(null)
     setSerial(serial + 1)
   }
-  const close = (move: Move, isSaved: boolean): void => {
+  const close = (move: CellExit, isSaved: boolean): void => {
     if (at === null || move === 'away') return reset()
     // Found before the row moves, so that Enter works down a group whose rows are leaving it.
     const next = newRow

@@ -3,7 +3,7 @@ import type { BlockId, EventId } from '#shared/plan/ids.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
 import type { GridContext } from './gridContext.ts'
 import { NO_PLACES } from './rowNotes.ts'
-import { type ShownGroup, tableOf } from './rows.ts'
+import { type ShownGroup, taskTableOfState } from './rows.ts'
 
 /** By group key. */
 export type ThreadsByGroup = ReadonlyMap<string, readonly EventId[]>
@@ -20,7 +20,7 @@ export function useGroupThreads(
     const found = new Map<string, EventId[]>()
     if (places.size === 0) return found
     const months = new Map(typed.blocks.map((block) => [block.id, block.months]))
-    const sections = Map.groupBy(tableOf(typed).rows, ({ section }) => section?.block)
+    const sections = Map.groupBy(taskTableOfState(typed).rows, ({ section }) => section?.block)
     const ofMonth = (firstItem: BlockId): ShownGroup[] =>
       groups.filter((group) => group.kind === 'month' && months.get(firstItem)?.includes(group.month))
     // A group stands for a section if it has all of its rows, as 目标 does for 一、工作目标.

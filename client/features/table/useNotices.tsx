@@ -6,7 +6,7 @@ import { nestQuotes } from '../../i18n/nestQuotes.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Toast, useToast } from '../../ui/Toast.tsx'
 
-export type Notices = {
+export type TableNotices = {
   /** `status` goes away by itself. `warnings` stay until they are closed, or until the next call. */
   show: (status: string, warnings?: readonly string[]) => void
   element: ReactNode
@@ -16,7 +16,7 @@ export type Notices = {
 const MAX_WARNINGS = 4
 
 /** What a command did or refused, on the screen and for a screen reader. */
-export function useNotices(): Notices {
+export function useNotices(): TableNotices {
   const { close } = useMessages(commonWords)
   const [warnings, setWarnings] = useState<readonly string[]>([])
   const [status, showStatus] = useToast()

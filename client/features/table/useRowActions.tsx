@@ -6,7 +6,7 @@ import { navigate } from '../../lib/router.ts'
 import { SumMenu } from '../answers/SumMenu.tsx'
 import { type Cursor, elementAt } from './cursor.ts'
 import type { GridContext } from './gridContext.ts'
-import { type Line, lineAt } from './lines.ts'
+import { type GridLine, lineAt } from './lines.ts'
 import { pressAnswer } from './review/answers.ts'
 import type { Asked } from './review/asked.ts'
 import { RowMenu } from './RowMenu.tsx'
@@ -23,7 +23,7 @@ type Options = {
   isPage: boolean
   comments: { commenting: Commenting; isOpen: boolean } | undefined
   onGo: (block: BlockId) => void
-  menuItems: (line: Line, onSum: (sum: Sum) => void) => ReactNode
+  menuItems: (line: GridLine, onSum: (sum: Sum) => void) => ReactNode
 }
 
 type RowAction = (row: ShownRow, button: HTMLElement, at: Cursor) => void

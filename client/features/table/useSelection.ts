@@ -7,14 +7,14 @@ import {
   focusCell,
   isDataCell,
   isSameCell,
-  type Place,
+  type GridPlace,
   stopsAt,
 } from './cursor.ts'
-import { type Line, lineAt, linesBetween, linesOf, rowsOf } from './lines.ts'
+import { type GridLine, lineAt, linesBetween, gridLinesOf, actionableRows } from './lines.ts'
 import type { ShownGroup, ShownRow } from './rows.ts'
 
 /** What commands read and set. It is the active cell alone, a range of cells, or the ticked rows. */
-export type Selection = {
+export type SelectedCells = {
   kind: 'cell' | 'range' | 'rows'
   /** In screen order, each once. Empty on a heading. */
   rows: readonly ShownRow[]
@@ -29,7 +29,7 @@ export type Selection = {
   /** Makes a cell active and focuses it once it is drawn. It ends a range, and leaves the ticks. */
   moveTo: (cursor: Cursor, scrolls?: boolean) => void
   /** Selects these cells and makes the first active. After a write, flush the plan store first. */
-  selectCells: (places: readonly Place[], columns: readonly DataColumn[]) => void
+  selectCells: (places: readonly GridPlace[], columns: readonly DataColumn[]) => void
   /** Ticks or unticks rows. It ends a range. */
   tick: (rows: readonly ShownRow[], isOn: boolean) => void
   /** Leaves only the active cell. */
@@ -37,25 +37,25 @@ export type Selection = {
 }
 
 /** The selection with what the grid's own keys, mouse and drawing need. */
-export type GridSelection = Selection & {
+export type GridSelection = SelectedCells & {
   grid: RefObject<HTMLDivElement | null>
   hasFocus: boolean
   /** Row ids. */
   ticks: ReadonlySet<string>
   /** The range's lines. */
-  lines: readonly Line[]
+  lines: readonly GridLine[]
   /** The corner of the range that Shift moves. */
   corner: Cursor | null
   /** Selects from the active cell to this one. */
   extendTo: (corner: Cursor) => void
   /** Toggles a row or a whole group. With `isRange`, it includes the rows from the one that was toggled last. */
-  toggle: (place: Place, isRange: boolean) => void
+  toggle: (place: GridPlace, isRange: boolean) => void
   onFocus: (event: FocusEvent) => void
   onBlur: (event: FocusEvent) => void
 }
 
 /** A range lists its rows, because one that a colleague moves or adds between its corners was not selected. */
-type Range = { places: readonly Place[]; columns: readonly DataColumn[]; corner: Cursor }
+type Range = { places: readonly GridPlace[]; columns: readonly DataColumn[]; corner: Cursor }
 
 const NO_TICKS: ReadonlySet<string> = new Set()
 
@@ -79,7 +79,7 @@ export function useSelection(
   const [ticks, setTicks] = useState(NO_TICKS)
   const [hasFocus, setFocus] = useState(false)
   const request = useRef(initial && { scrolls: true })
-  const lastToggled = useRef<Place | null>(null)
+  const lastToggled = useRef<GridPlace | null>(null)
   const cursor = locate(groups, wanted)
   const active = cursor ? lineAt(groups, cursor) : undefined
   useLayoutEffect(() => {
@@ -102,20 +102,20 @@ export function useSelection(
     [groups, range],
   )
   const ticked = useMemo(
-    () => (ticks.size === 0 ? [] : rowsOf(linesOf(groups)).filter(({ id }) => ticks.has(id))),
+    () => (ticks.size === 0 ? [] : actionableRows(gridLinesOf(groups)).filter(({ id }) => ticks.has(id))),
     [groups, ticks],
   )
-  const selected = (): Pick<Selection, 'kind' | 'rows' | 'columns'> => {
+  const selected = (): Pick<SelectedCells, 'kind' | 'rows' | 'columns'> => {
     if (ticked.length > 0) return { kind: 'rows', rows: ticked, columns: allColumns }
     if (range && lines.length > 0)
       return {
         kind: 'range',
-        rows: rowsOf(lines),
+        rows: actionableRows(lines),
         columns: allColumns.filter((column) => range.columns.includes(column)),
       }
     return {
       kind: 'cell',
-      rows: rowsOf(active ? [active] : []),
+      rows: actionableRows(active ? [active] : []),
       columns: isDataCell(cursor) ? [cursor.column] : [],
     }
   }
@@ -171,7 +171,7 @@ export function useSelection(
       const own = line?.row ? [line.row] : (line?.group.rows ?? [])
       const between = isRange && lastToggled.current ? linesBetween(groups, lastToggled.current, place) : []
       lastToggled.current = place
-      tick([...rowsOf(between), ...own], !own.every(({ id }) => ticks.has(id)))
+      tick([...actionableRows(between), ...own], !own.every(({ id }) => ticks.has(id)))
     },
     clear: () => {
       setRange(null)

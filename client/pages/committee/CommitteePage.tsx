@@ -4,7 +4,7 @@ import { mayInvite } from '#shared/record/permissions.ts'
 import { accessApi } from '#shared/wire/routes/access.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { call } from '../../api/call.ts'
-import { FormerMembers } from '../../features/erasure/FormerMembers.tsx'
+import { FormerMemberList } from '../../features/erasure/FormerMemberList.tsx'
 import { committeeWords } from '../../features/committee/messages/committee.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -19,7 +19,7 @@ import { useChange } from '../../ui/change.ts'
 import { Invitations } from '../../features/share/Invitations.tsx'
 import { RecoveredSection } from '../../features/recovery/RecoveredSection.tsx'
 import { DeviceList } from '../../features/committee/DeviceList.tsx'
-import { JoinRequests } from '../../features/committee/JoinRequests.tsx'
+import { JoinRequestList } from '../../features/committee/JoinRequestList.tsx'
 import { MemberList } from '../../features/committee/MemberList.tsx'
 import { RenameButton } from '../../features/committee/RenameDialog.tsx'
 import '../../features/committee/committee.css'
@@ -51,7 +51,7 @@ export default function CommitteePage() {
           {mayInvite(role) && <RenameButton />}
         </div>
         <ErrorNote error={error} />
-        <JoinRequests onDecided={people.mutate} />
+        <JoinRequestList onDecided={people.mutate} />
         {people.isLoading && <p className="soft">{common.loading}</p>}
         {people.data !== undefined && (
           <>
@@ -66,7 +66,7 @@ export default function CommitteePage() {
               <>
                 {/* Removing somebody revokes the open links. */}
                 <Invitations plan={null} revision={joined.length} />
-                <FormerMembers revision={members.length} />
+                <FormerMemberList revision={members.length} />
               </>
             )}
             <DeviceList user={me.user.id} title={words.myDevices} />

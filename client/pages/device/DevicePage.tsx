@@ -5,7 +5,7 @@ import { BINARY } from '#shared/wire/route.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { isInAppBrowser, saveAsFile } from '../../lib/saveAsFile.ts'
-import { accountsOf } from '../../sync/account/accounts.ts'
+import { signedInAccounts } from '../../sync/account/accounts.ts'
 import { type Holding, holdingsOf } from '../../sync/holdings/holdings.ts'
 import { hasWork } from '../../sync/holdings/work.ts'
 import { strandedAccounts } from '../../sync/storage/deviceIndex.ts'
@@ -98,7 +98,7 @@ export default function DevicePage({ me, onAsk }: DevicePageProps): ReactNode {
   useTabTitle(words.title)
   // A member who comes from the committee's old address has nothing here yet.
   const hasArrived = !onAsk && new URLSearchParams(location.search).has('import')
-  const accounts = hasArrived ? [] : [...stranded, ...accountsOf(me)]
+  const accounts = hasArrived ? [] : [...stranded, ...signedInAccounts(me)]
   return (
     <main className="page device-page">
       <h1>{words.title}</h1>

@@ -14,10 +14,10 @@ import { useMessages } from '../../i18n/messages.ts'
 import { browserEnglish } from '../../i18n/language.ts'
 import { saveAsFile } from '../../lib/saveAsFile.ts'
 import { newSealing } from '../../features/export/sealing.ts'
-import { accountsOf } from '../../sync/account/accounts.ts'
+import { signedInAccounts } from '../../sync/account/accounts.ts'
 import { savedMe } from '../../sync/storage/deviceIndex.ts'
 import { fileCache } from '../../sync/files/fileCache.ts'
-import { readText } from '../../sync/holdings/storedText.ts'
+import { readStoredDocs } from '../../sync/holdings/storedText.ts'
 import { readStoredRecord } from '../../sync/record/unsent.ts'
 import { readFacts } from '../../sync/storage/heldFacts.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -31,7 +31,7 @@ type Source = Omit<ExportSource, 'now'> & { lacksCode: boolean; account: Account
 
 /** Only the text with the round's fingerprint gets its date and code. */
 async function loadSource(user: UserId, id: PlanId): Promise<Source | null> {
-  const { doc, synced } = await readText(user, id)
+  const { doc, synced } = await readStoredDocs(user, id)
   if (doc === null) return null
   const [{ events }, facts] = [await readStoredRecord(user, id), await readFacts(user, id)]
   const round = currentRound(replay(knownEvents(events)).rounds)
@@ -40,7 +40,7 @@ async function loadSource(user: UserId, id: PlanId): Promise<Source | null> {
   const text = texts.find((one) => fingerprintOf(one) === round?.fingerprint)
   const adoption = adoptionOf(round)
   const me = await savedMe()
-  const account = me ? accountsOf(me).find((one) => one.user.id === user) : undefined
+  const account = me ? signedInAccounts(me).find((one) => one.user.id === user) : undefined
   const source = { id, doc, account, loadFile: fileCache(user).get.bind(fileCache(user)) }
   return text === undefined
     ? { ...source, lacksCode: adoption !== undefined }

@@ -8,11 +8,11 @@ import { useMessages } from '../../i18n/messages.ts'
 import { readAwaited, setAwaited } from '../../features/move/awaitedWork.ts'
 import { workMark } from '../../features/move/workMark.ts'
 import { clearNavigationState, passedFile } from '../../lib/router.ts'
-import { accountsOf } from '../../sync/account/accounts.ts'
+import { signedInAccounts } from '../../sync/account/accounts.ts'
 import { readSavedFile, type SavedFile } from '../../sync/holdings/readSavedFile.ts'
 import type { SavedPlan } from '../../sync/holdings/savedPlan.ts'
 import { unsentWords } from '../../sync/holdings/unsentWords.ts'
-import { hasWork, NO_WORK, type Work } from '../../sync/holdings/work.ts'
+import { hasWork, NO_WORK, type UnsentCounts } from '../../sync/holdings/work.ts'
 import { countDecisions, importWork } from '../../sync/plans/importWork.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
@@ -20,12 +20,12 @@ import { describeWork } from '../../ui/describeWork.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
-import { deviceWords } from './messages.ts'
-import { Words } from './UnsentWork.tsx'
+import { unsentWorkWords } from './messages.ts'
+import { UnsentLines } from './UnsentWork.tsx'
 
 type Chosen = { file: File; at: number }
 
-const workIn = ({ unsynced, unsent, setAside, suggesting, drafts, lost }: SavedPlan): Work => ({
+const workIn = ({ unsynced, unsent, setAside, suggesting, drafts, lost }: SavedPlan): UnsentCounts => ({
   ...NO_WORK,
   edits: Number(unsynced !== undefined),
   events: unsent.length,
@@ -37,7 +37,7 @@ const workIn = ({ unsynced, unsent, setAside, suggesting, drafts, lost }: SavedP
 
 /** What a file would send in the user's name. */
 function Contents({ file }: { file: SavedFile }): ReactNode {
-  const words = useMessages(deviceWords)
+  const words = useMessages(unsentWorkWords)
   const { untitled } = useMessages(commonWords)
   const plans = file.plans.filter((plan) => hasWork(workIn(plan)))
   const decisions = countDecisions(file)
@@ -49,7 +49,7 @@ function Contents({ file }: { file: SavedFile }): ReactNode {
         <div key={plan.id}>
           <strong>{plan.title ?? untitled}</strong>
           <div className="soft">{describeWork({ ...workIn(plan), edits: 0 })}</div>
-          <Words lines={unsentWords(file.account.user.id, plan)} />
+          <UnsentLines lines={unsentWords(file.account.user.id, plan)} />
         </div>
       ))}
       {decisions > 0 && <p className="warning-note">{words.decisions(decisions)}</p>}
@@ -62,7 +62,7 @@ type ImportSectionProps = { me: Me; hasArrived: boolean; onImported: () => void 
 
 /** Carries work from another address or browser: the user's own recovery file is shown, and imported on their word. */
 export function ImportSection({ me, hasArrived, onImported }: ImportSectionProps): ReactNode {
-  const words = useMessages(deviceWords)
+  const words = useMessages(unsentWorkWords)
   const { untitled } = useMessages(commonWords)
   const { problems } = RECOVERY_WORDS[useLanguage()]
   const input = useRef<HTMLInputElement>(null)
@@ -88,7 +88,7 @@ export function ImportSection({ me, hasArrived, onImported }: ImportSectionProps
     if (readAwaited(user)?.mark === workMark(user, own.plans)) setAwaited(user, null)
   }
   const whose = ({ account: { user, committee } }: SavedFile): string =>
-    accountsOf(me).some((account) => account.user.id === user.id)
+    signedInAccounts(me).some((account) => account.user.id === user.id)
       ? words.otherCommittee(committee.name)
       : words.notYours(committee.name, user.name) + (user.name === me.user.name ? words.sameName : '')
   return (

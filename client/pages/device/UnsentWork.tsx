@@ -8,9 +8,9 @@ import { CopyButton } from '../../ui/CopyButton.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { describeWork } from '../../ui/describeWork.ts'
-import { deviceWords } from './messages.ts'
+import { unsentWorkWords } from './messages.ts'
 
-export const Words = ({ lines }: { lines: readonly string[] }): ReactNode =>
+export const UnsentLines = ({ lines }: { lines: readonly string[] }): ReactNode =>
   lines.length > 0 && (
     <blockquote className="prewrap unsent-words" tabIndex={0}>
       {lines.join('\n')}
@@ -21,7 +21,7 @@ type UnsentWorkProps = { user: UserId; holding: Holding; onForgotten: () => void
 
 /** What only this device has of a plan: to read, to copy, or to give up. */
 export function UnsentWork({ user, holding, onForgotten }: UnsentWorkProps): ReactNode {
-  const words = useMessages(deviceWords)
+  const words = useMessages(unsentWorkWords)
   const list = describeWork(holding.work)
   const { data: lines = [], error } = useServerData(list, async () =>
     unsentWords(user, await exportHolding(user, holding)),
@@ -29,7 +29,7 @@ export function UnsentWork({ user, holding, onForgotten }: UnsentWorkProps): Rea
   return (
     <div className="stack gap-2 unsent-work">
       <p>{words.onlyHere(list)}</p>
-      <Words lines={lines} />
+      <UnsentLines lines={lines} />
       <ErrorNote error={error} />
       <div className="row">
         {lines.length > 0 && <CopyButton text={lines.join('\n')} label={words.copy} />}

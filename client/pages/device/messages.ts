@@ -1,7 +1,7 @@
 import { messages } from '../../i18n/messages.ts'
 
 /** Unsent work, and carrying it to another address. */
-export const deviceWords = messages({
+export const unsentWorkWords = messages({
   'zh-Hans': {
     onlyHere: (list: string) => `只在这台设备上：${list}。`,
     copy: '复制这些文字',

@@ -3,7 +3,7 @@ import { useRef, useState } from 'react'
 import { mayCreatePlan, mayInvite } from '#shared/record/permissions.ts'
 import { trashApi } from '#shared/wire/routes/trash.ts'
 import { call } from '../../api/call.ts'
-import { JoinRequests } from '../../features/committee/JoinRequests.tsx'
+import { JoinRequestList } from '../../features/committee/JoinRequestList.tsx'
 import { currentPlan, isSample } from '../../features/plans/arrange.ts'
 import { CurrentPlan } from '../../features/plans/CurrentPlan.tsx'
 import { FirstStart } from '../../features/plans/FirstStart.tsx'
@@ -21,7 +21,7 @@ import { NewPlanMenu } from '../../features/plans/NewPlanMenu.tsx'
 import { Inbox } from '../../features/inbox/Inbox.tsx'
 import { PlanList } from '../../features/plans/PlanList.tsx'
 import { savedQuery, SearchBox } from '../../features/search/SearchBox.tsx'
-import { SearchResults } from '../../features/search/SearchResults.tsx'
+import { SearchResultList } from '../../features/search/SearchResultList.tsx'
 import { AccountDraftsNote } from '../../features/status/AccountDraftsNote.tsx'
 import { OneDiskReminder } from '../../features/committee/OneDiskReminder.tsx'
 import { useHomePlans } from '../../features/plans/useHomePlans.ts'
@@ -73,7 +73,7 @@ export default function HomePage() {
       {query !== '' && plans !== null ? (
         <main className="page">
           <h1 className="sr-only">{words.plans}</h1>
-          <SearchResults key={query} user={me.user.id} home={{ plans, fresh }} query={query} />
+          <SearchResultList key={query} user={me.user.id} home={{ plans, fresh }} query={query} />
         </main>
       ) : (
         <main className="page home">
@@ -97,7 +97,7 @@ export default function HomePage() {
             <div ref={setCards} className="stack home-in-force" />
           </div>
           <Inbox isOnline={fresh} cards={cards} current={current?.id}>
-            <JoinRequests />
+            <JoinRequestList />
             {isWriter && fresh && <Slot name="inboxTop" />}
             {mayInvite(me.role) && fresh && hasOwnPlan && <OneDiskReminder key={me.user.id} />}
           </Inbox>

@@ -9,7 +9,7 @@ import { Loading } from '../../ui/Loading.tsx'
 import { MARGIN_BESIDE_PANEL, type PlanScreen } from './usePlanScreen.ts'
 
 /** Where the margin fits (plan.css). A large phone on its side is wide enough, but too low. */
-const MARGIN = 'print, (min-width: 940px) and (min-height: 450px)'
+const WIDE_SCREEN_QUERY = 'print, (min-width: 940px) and (min-height: 450px)'
 
 const load = () => import('../../features/comments/beside/CommentsBeside.tsx')
 // Once loaded, its form takes the focus within the tap, as a phone needs to open its keyboard.
@@ -26,7 +26,7 @@ export function Beside({ screen, editor }: { screen: PlanScreen; editor: Editor 
   const hasDrafts = useSyncExternalStore(drafts.subscribe, () => drafts.get().size > 0)
   const isNeeded = useObservable(session.conflicts).length > 0 || hasThreads || hasDrafts
   const typed = useTypedPlan(isNeeded ? editor : null)
-  const fits = useMediaQuery(panel === null ? MARGIN : MARGIN_BESIDE_PANEL, { noSsr: true })
+  const fits = useMediaQuery(panel === null ? WIDE_SCREEN_QUERY : MARGIN_BESIDE_PANEL, { noSsr: true })
   if (typed === null) return null
   return (
     <CommentsBeside

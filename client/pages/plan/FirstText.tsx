@@ -13,7 +13,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import { isLong } from '../../editor/layout/longText.ts'
 import { isWaitingForNetwork } from '../../lib/prefetch.ts'
 import { Loading } from '../../ui/Loading.tsx'
-import { type Place, ShellPlaceholder } from './ShellHeader.tsx'
+import { type AppLocation, ShellPlaceholder } from './ShellHeader.tsx'
 import '../../editor/sheet.css'
 
 const TAGS: Readonly<Record<string, string>> = {
@@ -102,7 +102,7 @@ export const TEXT_PLACEHOLDER = (
 )
 
 /** The plan's text, readable while the editor is loading, in the editor's layout. */
-export function FirstText({ doc, ...place }: Place & { doc: Y.Doc }) {
+export function FirstText({ doc, ...place }: AppLocation & { doc: Y.Doc }) {
   const { untitled } = useMessages(commonWords)
   const { title, lang, text } = useMemo(() => renderDoc(doc), [doc])
   const { letterhead, documentNumber } = frontOf(doc)

@@ -14,7 +14,7 @@ import { isImeKey } from '../../lib/ime.ts'
 import { prefetch } from '../../lib/prefetch.ts'
 import { PlanFiles } from '../../sync/files/planFiles.ts'
 import type { EditedText } from '../../sync/planSession.ts'
-import type { PlanText } from '../../sync/session/sessionManager.ts'
+import type { TextSession } from '../../sync/session/sessionManager.ts'
 import { useRefused } from '../../sync/session/useRefused.ts'
 import { FilesContext } from '../../ui/files/filesContext.ts'
 import { lazyComponent, useLazyModule } from '../../ui/lazyComponent.tsx'
@@ -24,13 +24,13 @@ import { MeContext, useMe } from '../../ui/useMe.ts'
 import { useTabTitle } from '../../ui/useTabTitle.ts'
 import { TEXT_PLACEHOLDER } from './FirstText.tsx'
 import { OpenIssues } from './OpenIssues.tsx'
-import type { Loaded } from './PlanRecord.tsx'
-import { type Place, ShellPlaceholder } from './ShellHeader.tsx'
+import type { Loaded } from './PlanRecordLoader.tsx'
+import { type AppLocation, ShellPlaceholder } from './ShellHeader.tsx'
 import { hasDrawers, hasEditor } from './views.ts'
 import './plan.css'
 import './planNotes.css'
 
-const loadRecord = prefetch(() => import('./PlanRecord.tsx'))
+const loadRecord = prefetch(() => import('./PlanRecordLoader.tsx'))
 const Suggesting = lazyComponent(
   prefetch(() => import('../../features/suggesting/Suggesting.tsx')),
   () => <Loading className="soft plan-body plan-loading" />,
@@ -65,24 +65,24 @@ function TextTab({ text, title, screen, controls, showsTable, isHidden, ...editi
         !isHidden &&
         (screen && controls ? <controls.AboveText screen={screen} /> : TEXT_PLACEHOLDER)}
       <main className="plan-main" hidden={isHidden} tabIndex={screen?.round && !showsTable ? 0 : undefined}>
-        {screen && controls && <controls.Notes screen={screen} />}
+        {screen && controls && <controls.PlanNotices screen={screen} />}
         <PlanEditor {...editing} session={text} name={user.name} extensions={screen?.extensions}>
           {screen && controls && !showsTable && <controls.TextTools screen={screen} />}
         </PlanEditor>
         {showsTable &&
           (screen && controls ? (
-            <controls.Table isPage screen={screen} />
+            <controls.TaskTablePanel isPage screen={screen} />
           ) : (
             <Loading className="soft plan-loading" />
           ))}
       </main>
-      {screen && controls && <controls.Side screen={screen} />}
+      {screen && controls && <controls.PlanSide screen={screen} />}
     </>
   )
 }
 
 /** The header and the stage bar of every tab, and below them the text or its table. */
-function PlanShell({ plan, tab, text, files }: Place & { text: PlanText; files: PlanFiles }) {
+function PlanShell({ plan, tab, text, files }: AppLocation & { text: TextSession; files: PlanFiles }) {
   const { role } = useMe()
   const { untitled } = useMessages(commonWords)
   const record = useLazyModule(loadRecord)
@@ -105,7 +105,7 @@ function PlanShell({ plan, tab, text, files }: Place & { text: PlanText; files: 
   return (
     <PlanLang value={lang}>
       {record && (
-        <record.PlanRecord
+        <record.PlanRecordLoader
           {...{ text, tab, editable, isGone }}
           editor={isHidden ? null : editor}
           onChange={setLoaded}
@@ -148,7 +148,7 @@ function PlanShell({ plan, tab, text, files }: Place & { text: PlanText; files: 
 }
 
 /** The plan screen, for the role that the relay reported last: it may have changed since the app loaded. */
-export default function OpenPlan({ text, ...place }: Place & { text: PlanText }) {
+export default function OpenPlan({ text, ...place }: AppLocation & { text: TextSession }) {
   const loaded = useMe()
   const reported = useSyncExternalStore(text.access.subscribe, () => text.access.get()?.role)
   const me = useMemo(() => ({ ...loaded, role: Role.catch(loaded.role).parse(reported) }), [loaded, reported])

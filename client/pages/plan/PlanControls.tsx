@@ -18,7 +18,7 @@ import { PlacementLine } from '../../features/annex/PlacementLine.tsx'
 import { TextAnswers } from '../../features/answers/TextAnswers.tsx'
 import { RefusedComments } from '../../features/comments/RefusedComments.tsx'
 import { SectionButtons } from '../../features/comments/SectionButtons.tsx'
-import { JoinRequests } from '../../features/committee/JoinRequests.tsx'
+import { JoinRequestList } from '../../features/committee/JoinRequestList.tsx'
 import { frozenSource } from '../../features/export/frozenCopy.ts'
 import { handleBrowserPrint } from '../../features/export/print/printPlan.ts'
 import { FieldsPopoverHost } from '../../features/fieldEditor/FieldsPopoverHost.tsx'
@@ -33,7 +33,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { usePlanRole } from '../../ui/usePlanRole.ts'
 import { Beside } from './Beside.tsx'
-import { Count } from './Count.tsx'
+import { CountBadge } from './CountBadge.tsx'
 import { planWords } from './messages.ts'
 import { useOpenCounts } from './OpenIssues.tsx'
 import { PlanDialogs } from './PlanDialogs.tsx'
@@ -46,8 +46,8 @@ import { type PlanStanding, useStanding } from './useStanding.ts'
 import { useAddressRequest, useStartStep } from './useStartStep.ts'
 import { hasEditor } from './views.ts'
 
-export { Notes } from './notices.tsx'
-export { Table } from './SidePanel.tsx'
+export { PlanNotices } from './notices.tsx'
+export { TaskTablePanel } from './SidePanel.tsx'
 
 /** The stage bar, and the dialogs that its steps open. */
 function Stage({ screen, plan }: { screen: PlanScreen; plan: PlanStanding }) {
@@ -65,7 +65,7 @@ function Stage({ screen, plan }: { screen: PlanScreen; plan: PlanStanding }) {
         <StageBar screen={screen} standing={standing} original={original} onStep={start} />
       )}
       <div className="plan-notices">
-        <JoinRequests fold={requests} />
+        <JoinRequestList fold={requests} />
         {/* An adoption leads to 文件, where the chair must learn if the server refuses it. */}
         {screen.tab === 'materials' && standing !== null && (
           <OutboxNotes session={screen.session} available={stepsOf(standing)} onStep={start} />
@@ -104,7 +104,7 @@ function Rail({ screen: { tab, panel, panels, showPanel, closePanel } }: { scree
           >
             {words[name]}
             <wbr />
-            <Count of={counts[name]} hasUnread={name === 'comments' && hasUnread} />
+            <CountBadge of={counts[name]} hasUnread={name === 'comments' && hasUnread} />
           </button>
         ))}
     </nav>
@@ -193,7 +193,7 @@ export function TextTools({ screen }: Props) {
 }
 
 /** The cards beside the text, the side panel and its rail. */
-export function Side({ screen }: Props) {
+export function PlanSide({ screen }: Props) {
   const { session } = screen
   const { guest } = useMe()
   useEffect(() => handleBrowserPrint(session.doc, () => frozenSource(session)), [session])

@@ -17,7 +17,7 @@ import { navigate } from '../../lib/router.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Menu, MenuItem, MenuSeparator } from '../../ui/Menu.tsx'
 import { useMe } from '../../ui/useMe.ts'
-import { Count } from './Count.tsx'
+import { CountBadge } from './CountBadge.tsx'
 import { planWords } from './messages.ts'
 import { useOpenCounts } from './OpenIssues.tsx'
 import { People } from './People.tsx'
@@ -52,7 +52,7 @@ function CommentsButton({ screen: { panel, tab, showPanel, closePanel } }: Props
     >
       <MessageSquare size={18} aria-hidden />
       <span className="sr-only">{words.comments}</span>
-      <Count of={counts.comments} hasUnread={hasUnread} />
+      <CountBadge of={counts.comments} hasUnread={hasUnread} />
     </Button>
   )
 }
@@ -66,7 +66,7 @@ function PanelItems({ panels, onShow }: { panels: readonly Panel[]; onShow: (pan
         .filter((name) => name !== 'outline' || hasDrawers())
         .map((name) => (
           <MenuItem key={name} onClick={() => onShow(name)}>
-            {words[name]} <Count of={counts[name]} />
+            {words[name]} <CountBadge of={counts[name]} />
           </MenuItem>
         ))}
       <MenuSeparator />

@@ -1,10 +1,10 @@
 import { useCallback, useEffect, useState } from 'react'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { isPageReady, prefetch } from '../../lib/prefetch.ts'
-import type { PlanText } from '../../sync/session/sessionManager.ts'
+import type { TextSession } from '../../sync/session/sessionManager.ts'
 import { usePlanSession } from '../../sync/session/usePlanSession.ts'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
 import { HomeButton } from '../../ui/HomeButton.tsx'
@@ -16,18 +16,18 @@ import { FirstText } from './FirstText.tsx'
 import { loadEditor } from './loadEditor.ts'
 import { planWords } from './messages.ts'
 import { OpenFailureNote } from './OpenFailureNote.tsx'
-import { type Place, ShellPlaceholder } from './ShellHeader.tsx'
+import { type AppLocation, ShellPlaceholder } from './ShellHeader.tsx'
 import type { TabBodyProps } from './TabBody.tsx'
 import { hasEditor } from './views.ts'
 import './plan.css'
 
 /** The header's place, for a tab whose body does not wait for the text. */
-function BareHeader({ title, ...place }: Place & { title?: string | null }) {
+function BareHeader({ title, ...place }: AppLocation & { title?: string | null }) {
   const { tab } = useMessages(planWords)
   return <ShellPlaceholder {...place} title={title ?? tab[place.tab]} />
 }
 
-const OpenPlan = lazyComponent<Place & { text: PlanText }>(loadEditor, ({ text, ...place }) =>
+const OpenPlan = lazyComponent<AppLocation & { text: TextSession }>(loadEditor, ({ text, ...place }) =>
   place.tab === 'text' ? <FirstText {...place} doc={text.doc} /> : <BareHeader {...place} />,
 )
 
@@ -37,7 +37,7 @@ const TabBody = lazyComponent<TabBodyProps>(
 )
 
 /** One plan and its tabs. It stays open while one moves between them. */
-export function PlanPage({ plan, tab }: Place) {
+export function PlanPage({ plan, tab }: AppLocation) {
   const me = useMe()
   const common = useMessages(commonWords)
   const words = useMessages(planWords)
@@ -58,7 +58,7 @@ export function PlanPage({ plan, tab }: Place) {
   useEffect(() => {
     if (error !== null) isPageReady.set(true)
   }, [error])
-  const isAbsent = error instanceof ApiError && error.code === 'not-found'
+  const isAbsent = error instanceof ResponseError && error.code === 'not-found'
   // Progress can be reported on a device that lacks the text.
   if (text === null && (hasEditor(tab) || isAbsent))
     return error === null ? (

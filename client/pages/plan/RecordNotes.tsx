@@ -5,7 +5,7 @@ import { stepsOf } from '#shared/record/standing.ts'
 import { isAdopted, seesAllPlans } from '#shared/record/visibility.ts'
 import { LateEdits } from '../../features/adoption/amendment/AmendDialog.tsx'
 import { CorrectionNote } from '../../features/adoption/correction/CorrectionNote.tsx'
-import { FrozenText } from '../../features/adoption/FrozenText.tsx'
+import { FrozenTextView } from '../../features/adoption/FrozenTextView.tsx'
 import { OutboxNotes } from '../../features/adoption/OutboxNotes.tsx'
 import type { RoundProps } from '../../features/adoption/steps.ts'
 import { useReadReceipt } from '../../features/consultation/useReadReceipt.ts'
@@ -19,11 +19,11 @@ import type { PlanScreen } from './usePlanScreen.ts'
 /** Stands in for the editor when this device's text, or its reading of it, is not the frozen one. */
 function FrozenSheet({ session, round }: RoundProps) {
   const state = useFrozenCopy(session, round)
-  if (state.problem) return <FrozenText {...state} />
+  if (state.problem) return <FrozenTextView {...state} />
   return (
     state.copy?.isLocal === false && (
       <div className="sheet frozen-sheet">
-        <FrozenText {...state} />
+        <FrozenTextView {...state} />
       </div>
     )
   )

@@ -11,9 +11,9 @@ import { type Tab, tabAddress, TABS } from './views.ts'
 import './planHeader.css'
 
 /** Where in the app one is. */
-export type Place = { plan: PlanId; tab: Tab }
+export type AppLocation = { plan: PlanId; tab: Tab }
 
-type Props = Place & {
+type Props = AppLocation & {
   title: ReactNode
   /** The title's language. */
   lang?: string | undefined

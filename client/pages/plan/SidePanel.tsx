@@ -57,7 +57,7 @@ function Check({ screen, typed }: { screen: PlanScreen; typed: TypedPlanState })
 }
 
 /** 任务表, as a tab or as the panel beside the text. */
-export function Table({ screen, isPage = false }: { screen: PlanScreen; isPage?: boolean }) {
+export function TaskTablePanel({ screen, isPage = false }: { screen: PlanScreen; isPage?: boolean }) {
   const { session, editor, editable, commenting, stage, isGone, isProjected, goTo } = screen
   const role = usePlanRole(session)
   return (
@@ -90,7 +90,7 @@ function PanelBody({ screen, panel, isVisible }: { screen: PlanScreen; panel: Sh
         )
       )
     case 'table':
-      return isVisible && <Table screen={screen} />
+      return isVisible && <TaskTablePanel screen={screen} />
     case 'history':
       return <HistoryPanel {...{ session, typed, editor, editable }} />
   }

@@ -3,12 +3,12 @@ import { prefetch } from '../../lib/prefetch.ts'
 import { Slot } from '../../plugins/Slot.tsx'
 import type { Slots } from '../../plugins/types.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import type { PlanText } from '../../sync/session/sessionManager.ts'
+import type { TextSession } from '../../sync/session/sessionManager.ts'
 import type { ShownPlan } from '../../sync/session/usePlanSession.ts'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { Loading } from '../../ui/Loading.tsx'
 import { OpenFailureNote } from './OpenFailureNote.tsx'
-import type { Place } from './ShellHeader.tsx'
+import type { AppLocation } from './ShellHeader.tsx'
 import { useFullSession } from './useFullSession.ts'
 
 const Materials = lazyComponent<{ session: PlanSession }>(
@@ -18,12 +18,12 @@ const Materials = lazyComponent<{ session: PlanSession }>(
 
 type Body = ComponentType<{ session: PlanSession }>
 
-function WithSession({ text, Body }: { text: PlanText; Body: Body }) {
+function WithSession({ text, Body }: { text: TextSession; Body: Body }) {
   const session = useFullSession(text)
   return session && <Body session={session} />
 }
 
-export type TabBodyProps = Place & Pick<Slots['progressTab'], 'onCurrent'> & { opened: ShownPlan }
+export type TabBodyProps = AppLocation & Pick<Slots['progressTab'], 'onCurrent'> & { opened: ShownPlan }
 
 /** What the tabs without the editor show below the stage bar. */
 export default function TabBody({ plan, tab, opened, onCurrent }: TabBodyProps) {

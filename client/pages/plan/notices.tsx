@@ -75,7 +75,7 @@ const NOTICES: Record<string, (context: Context) => ReactNode> = {
 }
 
 /** Notices above the text. Usually there are none. */
-export function Notes({ screen }: { screen: PlanScreen }) {
+export function PlanNotices({ screen }: { screen: PlanScreen }) {
   const { session } = screen
   const me = useMe()
   const refused = useRefused(session)

@@ -78,7 +78,7 @@ const submitStep = ({ isHeld }: { isHeld: boolean }): Step => ({
 
 const consultation: Step = { dialog: ({ props }) => <StartConsultationDialog {...props} /> }
 
-export const publicity: Step = {
+export const publicityStep: Step = {
   dialog: ({ props, round }) => round && <PublishDialog {...props} round={round} />,
 }
 
@@ -110,10 +110,10 @@ export const STEPS: Record<StepName, Step> = {
   withdraw: roundStep('withdraw'),
   download: { run: downloadAdopted },
   materials: tabStep('materials'),
-  publish: publicity,
-  notice: publicity,
-  objections: publicity,
-  object: publicity,
+  publish: publicityStep,
+  notice: publicityStep,
+  objections: publicityStep,
+  object: publicityStep,
   progress: tabStep('progress'),
   summary: summaryStep('year-end'),
   halfYear: summaryStep('half-year'),

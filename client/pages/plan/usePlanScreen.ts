@@ -19,7 +19,7 @@ import { planStoreOf } from '../../editor/readings/planStore.ts'
 import { ListShortcuts } from '../../editor/commands/toggleList.ts'
 import { CarryAnswers } from '../../editor/commands/carryAnswers.ts'
 import { LineReading } from '../../editor/input/lineReading.ts'
-import { Reader } from '../../editor/readings/reader.ts'
+import { ReaderExtension } from '../../editor/readings/reader.ts'
 import { headingTyping } from '../../editor/months/headingTyping.ts'
 import { SlashMenu } from '../../editor/slash/slashMenu.ts'
 import { type TableTarget, tableTarget } from '../../features/check/tableTarget.ts'
@@ -141,7 +141,7 @@ export function usePlanScreen(
   const readNote = usePasteNote(session, stage)
   const extensions = useMemo(
     () => [
-      Reader,
+      ReaderExtension,
       headingTyping(commenting.journal.drafts),
       LineReading,
       CarryAnswers,

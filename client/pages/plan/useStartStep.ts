@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent } from 'react'
 import { useSearch } from 'wouter'
 import { StepName, stepsOf } from '#shared/record/standing.ts'
 import { navigate } from '../../lib/router.ts'
-import { publicity, STEPS } from './steps.tsx'
+import { publicityStep, STEPS } from './steps.tsx'
 import type { PlanScreen } from './usePlanScreen.ts'
 import type { PlanStanding } from './useStanding.ts'
 
@@ -25,17 +25,17 @@ export function useAddressRequest(
   const asked = StepName.safeParse(query.get('step')).data
   // The steps of 公示 open one dialog, so an address that names one serves whoever is offered another.
   const isAsked = (one: StepName): boolean =>
-    one === asked || (asked !== undefined && STEPS[asked] === publicity && STEPS[one] === publicity)
+    one === asked || (asked !== undefined && STEPS[asked] === publicityStep && STEPS[one] === publicityStep)
   // A link must not declare anything in its reader's name.
   const step = standing === null || asked === 'agree' ? undefined : stepsOf(standing).find(isAsked)
   const panel = panels.find((one) => one === query.get('panel'))
-  const follow = useEffectEvent((): void => {
+  const startRequested = useEffectEvent((): void => {
     // A reload or 后退 must not start it again.
     navigate(location.pathname + location.hash, { replace: true })
     if (panel !== undefined) showPanel(panel)
     if (step !== undefined) start(step)
   })
   useEffect(() => {
-    if (step !== undefined || panel !== undefined) follow()
+    if (step !== undefined || panel !== undefined) startRequested()
   }, [step, panel])
 }

@@ -3,7 +3,7 @@ import { mayInvite } from '#shared/record/permissions.ts'
 import type { Me } from '#shared/wire/api.ts'
 import { affiliationApi, type AffiliationPeek } from '#shared/plugins/federation/routes/affiliation.ts'
 import { call } from '../../api/call.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import type { PageProps } from '../types.ts'
 import { affiliationWords } from './messages/affiliation.ts'
 import { entryWords } from '../../features/entry/messages.ts'
@@ -18,7 +18,7 @@ import { Button } from '../../ui/Button.tsx'
 
 const JoinError = ({ error }: { error: unknown }) => {
   const words = useMessages(affiliationWords)
-  const code = error instanceof ApiError ? error.code : null
+  const code = error instanceof ResponseError ? error.code : null
   if (code !== 'name-taken' && code !== 'link-invalid') return <ErrorNote error={error} />
   return (
     <p className="error-note" role="alert">
@@ -90,7 +90,7 @@ function Invitation({ token, onEntered }: PageProps) {
   const { data, error } = useServerData('invitation', () => call(affiliationApi.peek, { body: { token } }))
   const [isCreating, setCreating] = useState(false)
   // The usual message for an ended link says to ask one's chair.
-  const failure = error instanceof ApiError ? new ApiError(error.code) : error
+  const failure = error instanceof ResponseError ? new ResponseError(error.code) : error
   if (data === undefined) return <LinkPending error={failure ?? null} sentence={words.badLink} />
   const { federation, accounts } = data
   return (

@@ -22,7 +22,7 @@ import { useTask } from '../../ui/useTask.ts'
 import { openDownload } from '../../lib/saveAsFile.ts'
 import { DeadlinesDialog } from './DeadlinesDialog.tsx'
 import { InviteDialog } from './InviteDialog.tsx'
-import { Layout } from './Layout.tsx'
+import { FederationLayout } from './FederationLayout.tsx'
 import { federationWords } from './messages/federation.ts'
 import { ReminderDialog } from './ReminderDialog.tsx'
 import { RemoveDialog, SharedTemplatesDialog } from './SettingsDialogs.tsx'
@@ -141,10 +141,10 @@ export default function OverviewPage() {
     { keepPreviousData: true, revalidateOnFocus: true },
   )
   return (
-    <Layout title={words.title}>
+    <FederationLayout title={words.title}>
       <ErrorNote error={error} />
       {isLoading && <p className="soft">{common.loading}</p>}
       {data && <Year overview={data} onChange={mutate} />}
-    </Layout>
+    </FederationLayout>
   )
 }

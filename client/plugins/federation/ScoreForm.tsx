@@ -12,8 +12,8 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { useTask } from '../../ui/useTask.ts'
-import { Reason, ScoreInput } from '../year/scores/inputs.tsx'
-import { ScoreList } from '../year/scores/ScoreList.tsx'
+import { ReasonInput, ScoreInput } from '../year/scores/inputs.tsx'
+import { ScoreTable } from '../year/scores/ScoreTable.tsx'
 import { federationWords } from './messages/federation.ts'
 
 type Props = {
@@ -46,7 +46,7 @@ function UnitNotes({ row }: { row: SharedScore }) {
   return (
     <>
       {notes.length > 0 && <p className="soft">{notes.join(' · ')}</p>}
-      <Reason column={score.self} value={reasons.self} />
+      <ReasonInput column={score.self} value={reasons.self} />
     </>
   )
 }
@@ -100,7 +100,7 @@ export function ScoreForm({ submission, committee, sheet, onSaved }: Props) {
     <>
       <UnitNotes row={row.stored} />
       {(row.review ?? row.points) < row.points && (
-        <Reason
+        <ReasonInput
           column={score.review}
           value={row.reason}
           isAwaited={typed.has(row.key)}
@@ -119,7 +119,7 @@ export function ScoreForm({ submission, committee, sheet, onSaved }: Props) {
         else task.run(save)
       }}
     >
-      <ScoreList rows={rows} cell={cell} below={below} />
+      <ScoreTable rows={rows} cell={cell} below={below} />
       {sheet.removed.length > 0 && <h2>{terms.removed}</h2>}
       <ul className="list rows federation-rows">
         {sheet.removed.map(({ key, original, text, points }) => (

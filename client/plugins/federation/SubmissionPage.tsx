@@ -5,7 +5,7 @@ import { PROGRESS_WORDS } from '#shared/plugins/year/progress/words.ts'
 import type { SubmissionDetail, SharedProgress } from '#shared/plugins/federation/schemas.ts'
 import { federationApi } from '#shared/plugins/federation/routes/federation.ts'
 import { call } from '../../api/call.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { dayOf } from '../../i18n/dates.ts'
 import type { PageProps } from '../types.ts'
@@ -17,8 +17,8 @@ import { useTask } from '../../ui/useTask.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
 import { openDownload } from '../../lib/saveAsFile.ts'
-import { Figures, scoreFigures } from './Figures.tsx'
-import { Layout } from './Layout.tsx'
+import { LabelledFigures, scoreFigures } from './LabelledFigures.tsx'
+import { FederationLayout } from './FederationLayout.tsx'
 import { ReturnDialog } from './ReturnDialog.tsx'
 import { ScoreForm } from './ScoreForm.tsx'
 import { SubmittedText } from './SubmittedText.tsx'
@@ -87,7 +87,7 @@ function Heading({ detail, onChange }: Props) {
         <div className="soft">
           {terms.category[category]} · {words.submittedOn(dayOf(submittedAt))}
           {totals && (
-            <Figures
+            <LabelledFigures
               figures={[
                 [words.workDone, totals.work],
                 [terms.column.disclosed, totals.disclosed || null],
@@ -160,14 +160,14 @@ export default function SubmissionPage({ id: submission }: PageProps) {
   const { data, error, isLoading, mutate } = useServerData(submission, () =>
     call(federationApi.submission, { params: { submission } }),
   )
-  const isGone = error instanceof ApiError && error.code === 'not-found'
+  const isGone = error instanceof ResponseError && error.code === 'not-found'
   const back = { to: data ? `/federation?year=${data.year}` : '/federation', label: words.title }
   return (
-    <Layout title={data?.committee ?? words.title} back={back}>
+    <FederationLayout title={data?.committee ?? words.title} back={back}>
       {isGone ? <p role="alert">{words.gone}</p> : <ErrorNote error={error} />}
       {isLoading && <p className="soft">{common.loading}</p>}
       {data && <Heading detail={data} onChange={mutate} />}
       {data && <Sections detail={data} onChange={mutate} />}
-    </Layout>
+    </FederationLayout>
   )
 }

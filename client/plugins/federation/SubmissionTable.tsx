@@ -11,7 +11,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import { today } from '../../lib/dates.ts'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { useMe } from '../../ui/useMe.ts'
-import { Figures, scoreFigures } from './Figures.tsx'
+import { LabelledFigures, scoreFigures } from './LabelledFigures.tsx'
 import { federationWords } from './messages/federation.ts'
 
 const rowsOf = ({ submissions }: Affiliate, category: Category): SubmissionRow[] =>
@@ -33,7 +33,7 @@ function Submission({ row: { id, title, submittedAt, returned, adoption, totals 
       <span className="hint federation-detail">{dayOf(returned?.at ?? submittedAt)}</span>
       <span className="sr-only">{name}</span>
       {totals && (
-        <Figures
+        <LabelledFigures
           className="hint"
           figures={[
             ...(totals.scores ? scoreFigures(totals) : [[words.workDone, totals.work] as const]),
@@ -55,7 +55,7 @@ function ColumnTotal({ rows }: { rows: SubmissionRow[] }) {
     ([currency, own]) =>
       [column.spent, sum(own.map(({ budget }) => budget.spent)) || null, currency] as const,
   )
-  return <Figures className="hint" figures={[[words.workDone, work], ...spending]} />
+  return <LabelledFigures className="hint" figures={[[words.workDone, work], ...spending]} />
 }
 
 /** Units by documents. The totals are of all units, whichever are `shown`. */

@@ -8,7 +8,7 @@ import { imageFiles } from '#shared/reading/render/walk.ts'
 import type { SubmissionDetail } from '#shared/plugins/federation/schemas.ts'
 import { routeUrl } from '#shared/wire/route.ts'
 import { federationApi } from '#shared/plugins/federation/routes/federation.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { request } from '../../api/request.ts'
 import { federationWords } from './messages/federation.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -24,7 +24,7 @@ async function loadImages({ id, document }: SubmissionDetail): Promise<FileConte
       const url = routeUrl(federationApi.image, { submission: id, image })
       files.set(image, await request(url, {}, undefined, (bytes) => prepareFile(bytes, () => image)))
     } catch (error) {
-      if (!(error instanceof ApiError && error.code === 'not-found')) throw error
+      if (!(error instanceof ResponseError && error.code === 'not-found')) throw error
     }
   }
   return files

@@ -1,7 +1,7 @@
 /** Fills the server's outline of the binder with photos scaled for print, so that an old PC can open the file. */
-import { type ImageSource, withImages } from '#shared/documents/export/docx/deferredImages.ts'
+import { type ImageSource, streamWithImages } from '#shared/documents/export/docx/deferredImages.ts'
 import { MEDIA_TYPES } from '#shared/documents/export/formats.ts'
-import type { Loss } from '#shared/documents/export/losses.ts'
+import type { ExportLoss } from '#shared/documents/export/losses.ts'
 import { binderFileName, type MaterialsRequest } from '#shared/documents/papers/materials.ts'
 import type { MaterialsFile } from '#shared/documents/papers/writeMaterials.ts'
 import { UPRIGHT } from '#shared/plan/files/exif.ts'
@@ -13,7 +13,7 @@ import { routeUrl } from '#shared/wire/route.ts'
 import { exportApi } from '#shared/wire/routes/exports.ts'
 import { fileApi } from '#shared/wire/routes/files.ts'
 import { call } from '../../api/call.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { request } from '../../api/request.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { loadFrozenSource } from '../../features/export/frozenCopy.ts'
@@ -57,7 +57,7 @@ const loadImage = (source: ImageSource): Promise<Uint8Array | null> =>
   request(routeUrl(fileApi.get, source), {}, undefined, (bytes, type) => ({ bytes, type })).then(
     forPrint,
     (error: unknown) => {
-      if (error instanceof ApiError && error.code === 'not-found') return null
+      if (error instanceof ResponseError && error.code === 'not-found') return null
       throw error
     },
   )
@@ -69,17 +69,17 @@ export async function describeBinder(
   return { name: binderFileName(frozen.document), losses: [], missing: [] }
 }
 
-/** Throws ApiError or NetworkError. */
+/** Throws ResponseError or NetworkError. */
 export async function binderFile(
   plan: PlanId,
   materials: MaterialsRequest,
   onPhoto: (photo: [position: number, count: number]) => void,
-): Promise<{ blob: Blob; losses: Loss[] }> {
+): Promise<{ blob: Blob; losses: ExportLoss[] }> {
   const body = { materials: { ...materials, outline: true } }
   const { path } = await call(exportApi.createLink, { params: { plan }, body })
   const outline = await request(path, {}, undefined, (bytes) => bytes)
-  const losses = new Set<Loss>()
-  const chunks = withImages(outline, async (source, position, count) => {
+  const losses = new Set<ExportLoss>()
+  const chunks = streamWithImages(outline, async (source, position, count) => {
     onPhoto([position, count])
     const image = await loadImage(source)
     if (image === null) losses.add('missing-images')

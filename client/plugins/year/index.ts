@@ -15,9 +15,9 @@ export const year: ClientPlugin = {
     importOptions: lazyPart(() => import('./nextYear/ImportOffer.tsx')),
     nextPlanDialog: lazyDialog(() => import('./nextYear/NextYearDialog.tsx')),
   },
-  sheets: async (...args) => (await import('./progress/loadProgress.ts')).progressSheets(...args),
+  sheets: async (...args) => (await import('./progress/loadProgress.ts')).loadProgressSheets(...args),
   files: async (...args) => (await import('./yearFiles.ts')).yearFiles(...args),
-  keptBudgets: async (...args) => (await import('./progress/loadProgress.ts')).keptBudgets(...args),
+  keptBudgets: async (...args) => (await import('./progress/loadProgress.ts')).loadYearKeptBudgets(...args),
   watchSources: async (...args) => (await import('./summary/watchSources.ts')).watchSources(...args),
   binder: () => import('./binderFile.ts'),
 }

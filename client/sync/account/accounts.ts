@@ -9,7 +9,7 @@ const KEY = 'gongni.1.committee'
 /** The plan's committee wins over `committee`. */
 export type AccountHint = { plan?: PlanId | undefined; committee?: CommitteeId | undefined }
 
-export const accountsOf = ({ user, committee, role, movingTo, others = [] }: Me): Account[] => [
+export const signedInAccounts = ({ user, committee, role, movingTo, others = [] }: Me): Account[] => [
   { user, committee, role, movingTo },
   ...others,
 ]
@@ -50,7 +50,7 @@ async function accountWithPlan(accounts: Account[], plan: PlanId): Promise<Accou
 /** Chooses from what the device knows: offline, or for a plan that the server does not have yet. */
 export async function selectAccount(me: Me, { plan, committee }: AccountHint): Promise<Me> {
   if (me.others === undefined) return me
-  const accounts = accountsOf(me)
+  const accounts = signedInAccounts(me)
   const chosen =
     (plan && (await accountWithPlan(accounts, plan))) ??
     accounts.find((account) => account.committee.id === committee)

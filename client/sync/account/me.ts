@@ -4,7 +4,7 @@ import { sessionApi } from '#shared/wire/routes/session.ts'
 import { endSession, isOtherServer, savedMe, saveMe } from '../storage/deviceIndex.ts'
 import { type AccountHint, selectAccount } from './accounts.ts'
 import { call } from '../../api/call.ts'
-import { ApiError, NetworkError } from '../../api/errors.ts'
+import { ResponseError, NetworkError } from '../../api/errors.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
 
 /** `fresh: false` means that the user comes from the device's cache. */
@@ -61,8 +61,8 @@ async function fetchMe(hint: AccountHint): Promise<AuthState> {
     await saveMe(me)
     return { kind: 'signed-in', me, fresh: true }
   } catch (error) {
-    if (error instanceof ApiError && error.code === 'signed-out') return signedOut()
-    if (!(error instanceof ApiError) && !(error instanceof NetworkError)) throw error
+    if (error instanceof ResponseError && error.code === 'signed-out') return signedOut()
+    if (!(error instanceof ResponseError) && !(error instanceof NetworkError)) throw error
     const me = await cachedMe(hint)
     return me === null ? { kind: 'unreachable' } : { kind: 'signed-in', me, fresh: false }
   }

@@ -1,20 +1,20 @@
 import type { FileContent, FileHash } from '#shared/plan/files/file.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
-import { Idb, resultOf } from '../storage/idb.ts'
+import { Idb, requestResult } from '../storage/idb.ts'
 import { fileStoreName } from '../storage/names.ts'
 
 const MAX_CACHE_BYTES = 200 * 1024 * 1024
 
 /** A file that a plan needs and the server may not have. */
-export type Upload = { plan: PlanId; hash: FileHash }
+export type PendingUpload = { plan: PlanId; hash: FileHash }
 type Entry = { hash: FileHash; size: number; at: number }
 
 const all = <T>(tx: IDBTransaction, store: string): Promise<T[]> =>
-  resultOf(tx.objectStore(store).getAll() as IDBRequest<T[]>)
+  requestResult(tx.objectStore(store).getAll() as IDBRequest<T[]>)
 
 /** Drops the oldest files beyond `maxBytes`, except those waiting for upload. */
 async function evict(tx: IDBTransaction, maxBytes = MAX_CACHE_BYTES): Promise<void> {
-  const queued = new Set((await all<Upload>(tx, 'uploads')).map(({ hash }) => hash))
+  const queued = new Set((await all<PendingUpload>(tx, 'uploads')).map(({ hash }) => hash))
   let total = 0
   for (const { hash, size } of (await all<Entry>(tx, 'entries')).sort((a, b) => b.at - a.at)) {
     total += size
@@ -28,7 +28,7 @@ async function evict(tx: IDBTransaction, maxBytes = MAX_CACHE_BYTES): Promise<vo
 class FileCache {
   private readonly db: Idb
   private readonly unstoredFiles = new Map<FileHash, FileContent>()
-  private unstoredUploads: Upload[] = []
+  private unstoredUploads: PendingUpload[] = []
 
   constructor(user: UserId) {
     this.db = new Idb(fileStoreName(user), (db) => {
@@ -51,7 +51,7 @@ class FileCache {
 
   async get(hash: FileHash): Promise<FileContent | null> {
     const read = (tx: IDBTransaction) =>
-      resultOf(tx.objectStore('contents').get(hash) as IDBRequest<FileContent | undefined>)
+      requestResult(tx.objectStore('contents').get(hash) as IDBRequest<FileContent | undefined>)
     return this.unstoredFiles.get(hash) ?? (await this.run('readonly', read)) ?? null
   }
 
@@ -77,7 +77,7 @@ class FileCache {
 
   async dequeue(plan: PlanId, hash: FileHash): Promise<void> {
     this.unstoredUploads = this.unstoredUploads.filter((one) => one.plan !== plan || one.hash !== hash)
-    await this.run('readwrite', (tx) => resultOf(tx.objectStore('uploads').delete([plan, hash])))
+    await this.run('readwrite', (tx) => requestResult(tx.objectStore('uploads').delete([plan, hash])))
   }
 
   /** Drops files that were erased from a plan, unless another plan's text still waits to upload them. */
@@ -86,7 +86,7 @@ class FileCache {
       await this.dequeue(plan, hash)
       if (!this.unstoredUploads.some((one) => one.hash === hash)) this.unstoredFiles.delete(hash)
       await this.run('readwrite', async (tx) => {
-        if ((await all<Upload>(tx, 'uploads')).some((one) => one.hash === hash)) return
+        if ((await all<PendingUpload>(tx, 'uploads')).some((one) => one.hash === hash)) return
         for (const store of ['entries', 'contents']) tx.objectStore(store).delete(hash)
       })
     }
@@ -102,8 +102,8 @@ class FileCache {
   }
 
   /** The whole queue. */
-  async uploads(): Promise<Upload[]> {
-    const stored = (await this.run('readonly', (tx) => all<Upload>(tx, 'uploads'))) ?? []
+  async uploads(): Promise<PendingUpload[]> {
+    const stored = (await this.run('readonly', (tx) => all<PendingUpload>(tx, 'uploads'))) ?? []
     return [...stored, ...this.unstoredUploads]
   }
 

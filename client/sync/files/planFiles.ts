@@ -4,7 +4,7 @@ import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { routeUrl } from '#shared/wire/route.ts'
 import { fileApi } from '#shared/wire/routes/files.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { backoff } from '../../lib/backoff.ts'
 import { createObservable, type Observable, shallowEqual } from '../../lib/observable.ts'
 import { fileCache } from './fileCache.ts'
@@ -109,7 +109,7 @@ export class PlanFiles {
   private send(hash: FileHash): Promise<boolean> {
     return sendFile(this.user, this.plan, hash).then(
       () => true,
-      (error: unknown) => error instanceof ApiError && error.code === 'not-allowed',
+      (error: unknown) => error instanceof ResponseError && error.code === 'not-allowed',
     )
   }
 

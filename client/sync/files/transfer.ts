@@ -3,17 +3,20 @@ import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { BINARY, routeUrl } from '#shared/wire/route.ts'
 import { fileApi } from '#shared/wire/routes/files.ts'
 import { call } from '../../api/call.ts'
-import { parseJson, request } from '../../api/request.ts'
+import { parseJsonBytes, request } from '../../api/request.ts'
 import { fileCache } from './fileCache.ts'
 
-/** Links the file if the server has it, else uploads this device's copy, if any. Throws ApiError or NetworkError. */
+/**
+ * Links the file if the server has it, else uploads this device's copy, if any.
+ * Throws ResponseError or NetworkError.
+ */
 export async function sendFile(user: UserId, plan: PlanId, hash: FileHash): Promise<void> {
   const { linked } = await call(fileApi.link, { params: { plan, hash }, from: user })
   const file = linked ? null : await fileCache(user).get(hash)
   if (file === null) return
   const init = { method: fileApi.upload.method, headers: { 'content-type': BINARY }, body: file.bytes }
   await request(routeUrl(fileApi.upload, { plan }), init, user, (bytes) =>
-    fileApi.upload.response.parse(parseJson(bytes)),
+    fileApi.upload.response.parse(parseJsonBytes(bytes)),
   )
 }
 

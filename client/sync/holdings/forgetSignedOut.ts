@@ -1,6 +1,6 @@
 /** Leaves only unsent work of those who signed out of this browser (RULES L2). */
 import type { UserId } from '#shared/plan/ids.ts'
-import { accountsOf } from '../account/accounts.ts'
+import { signedInAccounts } from '../account/accounts.ts'
 import { fileCache } from '../files/fileCache.ts'
 import { compactStorage } from '../storage/compact.ts'
 import { deleteKnownPlan, deviceUsers, savedMe, saveKnownPlan } from '../storage/deviceIndex.ts'
@@ -43,7 +43,7 @@ async function forgetSaved(user: UserId, epoch: string | null): Promise<void> {
 /** It may run again at any time, as after a tab that was still open has written to the stores. */
 export async function forgetSignedOut(): Promise<void> {
   const me = await savedMe()
-  const signedIn = new Set(me === null ? [] : accountsOf(me).map(({ user }) => user.id))
+  const signedIn = new Set(me === null ? [] : signedInAccounts(me).map(({ user }) => user.id))
   const left = (await deviceUsers()).filter(
     ({ user, savedIn }) => savedIn !== undefined && !signedIn.has(user),
   )

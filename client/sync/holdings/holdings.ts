@@ -2,17 +2,17 @@
 import { PlanId, type UserId } from '#shared/plan/ids.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
 import { announceKept } from '../record/lostStore.ts'
-import { readBaseline } from '../storage/baselineCache.ts'
+import { readCachedBaseline } from '../storage/baselineCache.ts'
 import { type KnownPlan, knownPlans, pendingCreations } from '../storage/deviceIndex.ts'
 import type { SavedPlan } from './savedPlan.ts'
 import { type DeviceStore, loadRecord, STORES } from './stores.ts'
-import { hasWork, sumWork, type Work } from './work.ts'
+import { hasWork, sumWork, type UnsentCounts } from './work.ts'
 
 /** `known` is its entry in the index. A plan has none if only its progress was shown here, or the entry was dropped. */
-export type Holding = { plan: PlanId; title: string | null; known: KnownPlan | undefined; work: Work }
+export type Holding = { plan: PlanId; title: string | null; known: KnownPlan | undefined; work: UnsentCounts }
 
 /** A store that cannot be read has nothing to offer either. */
-const count = (stores: readonly DeviceStore[], user: UserId, plan: PlanId): Promise<Work> =>
+const count = (stores: readonly DeviceStore[], user: UserId, plan: PlanId): Promise<UnsentCounts> =>
   Promise.all(
     stores.map((store) =>
       store.count(user, plan).catch((cause: unknown) => {
@@ -22,7 +22,7 @@ const count = (stores: readonly DeviceStore[], user: UserId, plan: PlanId): Prom
     ),
   ).then(sumWork)
 
-export const workOf = (user: UserId, plan: PlanId): Promise<Work> => count(STORES, user, plan)
+export const workOf = (user: UserId, plan: PlanId): Promise<UnsentCounts> => count(STORES, user, plan)
 
 /** Null where the browser does not list them, as in Firefox before 126. */
 async function databaseNames(): Promise<Set<string> | null> {
@@ -54,7 +54,7 @@ export async function allHoldings(user: UserId): Promise<(Holding & { isListed: 
       )
       const entry = known.find((one) => one.plan === plan)
       const named =
-        entry ?? created.find((one) => one.plan === plan) ?? (await readBaseline(user, plan))?.baseline
+        entry ?? created.find((one) => one.plan === plan) ?? (await readCachedBaseline(user, plan))?.baseline
       const title = named?.title ?? null
       return { plan, title, known: entry, work: await count(stores, user, plan), isListed: inLists.has(plan) }
     }),

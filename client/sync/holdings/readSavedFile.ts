@@ -10,7 +10,7 @@ import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
 import { TEXT_SCHEMA } from '#shared/text/schema.ts'
 import { hasPendingUpdates } from '#shared/text/yjsInternals.ts'
 import {
-  endLine,
+  recoveryEndLine,
   HeldFile,
   MAX_RECOVERY_BYTES,
   MAX_RECOVERY_LINE_BYTES,
@@ -73,7 +73,7 @@ async function parse(blob: Blob): Promise<SavedFile | RecoveryProblem> {
       const { version, schema } = Versions.parse(json)
       if (version > RECOVERY_VERSION || schema > TEXT_SCHEMA) return 'newer'
       file = { ...failFast(RecoveryHeader).parse(json), plans: [], files: new Map() }
-    } else if (line.startsWith('{"type":"end"')) hasEnded = line === endLine(hashes, fingerprintOf)
+    } else if (line.startsWith('{"type":"end"')) hasEnded = line === recoveryEndLine(hashes, fingerprintOf)
     else {
       const held = failFast(Line).safeParse(JSON.parse(line)).data
       if (held === undefined) return 'damaged'

@@ -24,7 +24,7 @@ import { loadRecord } from './stores.ts'
 import { hasWork } from './work.ts'
 
 /** The images in a plan's texts, and the attachments of its events. */
-export function filesOf(saved: SavedPlan): FileHash[] {
+export function savedPlanFiles(saved: SavedPlan): FileHash[] {
   const { text, unsynced = text, setAside = [], suggesting = [], unsent, lost = [], events } = saved
   const updates = [unsynced, ...setAside.map(({ mine }) => mine), ...suggesting.map(({ edits }) => edits)]
   return [
@@ -47,7 +47,7 @@ export async function recoveryFile({ user, committee, role, guest }: Account): P
   }
   async function* content(): AsyncGenerator<HeldPlan | HeldFile> {
     yield* plans
-    for (const hash of new Set(plans.flatMap(filesOf))) {
+    for (const hash of new Set(plans.flatMap(savedPlanFiles))) {
       const file = await fileCache(user.id).get(hash)
       if (file !== null) yield { type: 'file', hash, base64: toBase64(file.bytes) }
     }

@@ -1,14 +1,14 @@
 /** A plan's line in the recovery file, with the keys that only a device reads (docs/develop/formats.md). */
 import { z } from 'zod'
 import { RefusalCode } from '#shared/plan/validation/refusals.ts'
-import { Decision } from '#shared/record/consultation.ts'
+import { CommentDecision } from '#shared/record/consultation.ts'
 import { ProposedEvent } from '#shared/record/events.ts'
 import { LostEvent } from '#shared/record/lost.ts'
 import { ThreadAudience } from '#shared/record/roles.ts'
 import { Anchor } from '#shared/text/anchorSchema.ts'
 import { HeldPlan } from '#shared/wire/recoveryFile.ts'
 import type { StoredDraft } from '../record/privateCopyStore.ts'
-import type { Draft } from '../record/recordStore.ts'
+import type { RecordDraft } from '../record/recordStore.ts'
 import type { SetAsideRecord } from '../storage/setAsideRecord.ts'
 
 const MAX_PIECES = 10_000
@@ -43,10 +43,10 @@ export const SavedPlan = HeldPlan.extend({
       text: z.string(),
       anchor: Anchor.nullable().catch(null),
       suggestion: z.string().optional(),
-      decision: Decision.optional(),
+      decision: CommentDecision.optional(),
       audience: ThreadAudience.optional(),
       form: z.object({ label: z.string() }).optional(),
-    } satisfies Shape<Draft>),
+    } satisfies Shape<RecordDraft>),
   ),
   suggesting: listOf(z.object({ id: Key, base: Update, edits: Update } satisfies Shape<StoredDraft>)),
   lost: listOf(LostEvent),

@@ -4,12 +4,12 @@ import * as Y from 'yjs'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { hasPendingUpdates } from '#shared/text/yjsInternals.ts'
 import { creationOf } from '../storage/deviceIndex.ts'
-import { commitEarly, resultOf } from '../storage/idb.ts'
+import { commitEarly, requestResult } from '../storage/idb.ts'
 import { type MergeReport, readReport } from '../storage/mergeReport.ts'
 import type { SetAsideRecord } from '../storage/setAsideRecord.ts'
 import {
-  isPending,
-  type Meta,
+  isPendingRow,
+  type CopyMeta,
   openPlanDatabase,
   readMeta,
   readRows,
@@ -17,16 +17,16 @@ import {
 } from '../storage/rows.ts'
 import { docOf, mergeAll } from '../yjs/updates.ts'
 import type { SavedPlan } from './savedPlan.ts'
-import type { Work } from './work.ts'
+import type { UnsentCounts } from './work.ts'
 
-export type StoredText = { rows: UpdateRow[]; meta: Meta; aside: SetAsideRecord[]; report: MergeReport }
+export type LocalText = { rows: UpdateRow[]; meta: CopyMeta; aside: SetAsideRecord[]; report: MergeReport }
 
-async function readAll(tx: IDBTransaction): Promise<StoredText> {
+async function readAll(tx: IDBTransaction): Promise<LocalText> {
   const [rows, meta, report, aside] = await Promise.all([
     readRows(tx),
     readMeta(tx),
     readReport(tx),
-    resultOf(tx.objectStore('aside').getAll() as IDBRequest<SetAsideRecord[]>),
+    requestResult(tx.objectStore('aside').getAll() as IDBRequest<SetAsideRecord[]>),
   ])
   return { rows, meta, report, aside }
 }
@@ -44,20 +44,20 @@ function run<T>(
 }
 
 /** Runs `work` in the transaction that has read everything. */
-export const withText = <T>(
+export const withLocalText = <T>(
   user: UserId,
   plan: PlanId,
   mode: Mode,
-  work: (stored: StoredText, tx: IDBTransaction) => T | Promise<T>,
+  work: (stored: LocalText, tx: IDBTransaction) => T | Promise<T>,
 ): Promise<T> => run(user, plan, mode, async (tx) => work(await readAll(tx), tx))
 
 /** Commits at once: keystrokes wait behind a read, and would be lost with it if the tab closed. */
-export const readStored = (user: UserId, plan: PlanId): Promise<StoredText> =>
+export const readStored = (user: UserId, plan: PlanId): Promise<LocalText> =>
   run(user, plan, 'readonly', async (tx) => (await Promise.all([readAll(tx), commitEarly(tx, false)]))[0])
 
-export async function countText(user: UserId, plan: PlanId): Promise<Partial<Work>> {
+export async function countText(user: UserId, plan: PlanId): Promise<Partial<UnsentCounts>> {
   const { rows, aside, report } = await readStored(user, plan)
-  const pending = rows.filter(isPending)
+  const pending = rows.filter(isPendingRow)
   const places = new Set(pending.flatMap((row) => row.places))
   return {
     edits: pending.length === 0 ? report.events.length : Math.max(1, places.size),
@@ -71,17 +71,17 @@ function wholeDoc(updates: readonly Uint8Array[]): Y.Doc | null {
 }
 
 /** `doc` has the unsynced edits, and is null without a whole text. `synced` lacks them, and is null if there are none. */
-export async function readText(
+export async function readStoredDocs(
   user: UserId,
   plan: PlanId,
-): Promise<StoredText & { doc: Y.Doc | null; synced: Y.Doc | null }> {
+): Promise<LocalText & { doc: Y.Doc | null; synced: Y.Doc | null }> {
   const stored = await readStored(user, plan)
   const first = (await creationOf(user, plan))?.first
   const acknowledged = [
     ...(first ? [first] : []),
     ...stored.rows.flatMap((row) => (row.pending ? [] : [row.update])),
   ]
-  const pending = stored.rows.filter(isPending).map((row) => row.update)
+  const pending = stored.rows.filter(isPendingRow).map((row) => row.update)
   return {
     ...stored,
     doc: wholeDoc([...acknowledged, ...pending]),
@@ -93,7 +93,7 @@ const encode = (doc: Y.Doc | null): string | undefined =>
   doc === null ? undefined : toBase64(Y.encodeStateAsUpdate(doc))
 
 export async function exportText(user: UserId, plan: PlanId): Promise<Partial<SavedPlan>> {
-  const { doc, synced, meta, aside, report } = await readText(user, plan)
+  const { doc, synced, meta, aside, report } = await readStoredDocs(user, plan)
   return {
     isDeleted: meta.gone === true,
     text: encode(synced ?? doc),
@@ -110,17 +110,17 @@ export async function exportText(user: UserId, plan: PlanId): Promise<Partial<Sa
 }
 
 /** Starts a new generation instead of deleting the database, so that a tab with the plan open stops writing to it. */
-function clear(tx: IDBTransaction, { generation }: Meta, standing: Meta['standing']): void {
+function clear(tx: IDBTransaction, { generation }: CopyMeta, standing: CopyMeta['standing']): void {
   for (const store of tx.objectStoreNames) tx.objectStore(store).clear()
-  tx.objectStore('meta').put({ generation: generation + 1, standing } satisfies Meta, 'meta')
+  tx.objectStore('meta').put({ generation: generation + 1, standing } satisfies CopyMeta, 'meta')
 }
 
 export const forgetText = (user: UserId, plan: PlanId): Promise<void> =>
-  withText(user, plan, 'readwrite', ({ meta }, tx) => clear(tx, meta, null))
+  withLocalText(user, plan, 'readwrite', ({ meta }, tx) => clear(tx, meta, null))
 
 /** Unsent edits keep the text that they change. The epoch stays, or an open tab would set its whole copy aside. */
 export const forgetSavedText = (user: UserId, plan: PlanId): Promise<void> =>
-  withText(user, plan, 'readwrite', ({ rows, meta, aside, report }, tx) => {
-    const hasWork = rows.some(isPending) || aside.length + report.events.length > 0
+  withLocalText(user, plan, 'readwrite', ({ rows, meta, aside, report }, tx) => {
+    const hasWork = rows.some(isPendingRow) || aside.length + report.events.length > 0
     if (!hasWork && rows.length > 0) clear(tx, meta, meta.standing)
   })

@@ -24,7 +24,7 @@ import * as names from '../storage/names.ts'
 import { mergeAll } from '../yjs/updates.ts'
 import type { SavedPlan } from './savedPlan.ts'
 import { countText, exportText, forgetSavedText, forgetText } from './storedText.ts'
-import type { Work } from './work.ts'
+import type { UnsentCounts } from './work.ts'
 
 type OfPlan<T> = (user: UserId, plan: PlanId) => Promise<T>
 
@@ -33,7 +33,7 @@ export type DeviceStore = {
   /** For a database that is not one plan's: the plans that it may have work for. */
   plans?: (user: UserId) => Promise<PlanId[]>
   /** What only this device has. */
-  count: OfPlan<Partial<Work>>
+  count: OfPlan<Partial<UnsentCounts>>
   /** Its part of the plan's line in the recovery file. */
   export: OfPlan<Partial<SavedPlan>>
   /** Drops the plan's data, unsent work included. */

@@ -1,7 +1,7 @@
 import { fromBase64 } from 'lib0/buffer'
 import type * as Y from 'yjs'
 import type { UserId } from '#shared/plan/ids.ts'
-import { contentOf, erasableItems } from '#shared/record/erasable.ts'
+import { erasableContentOf, erasableItems } from '#shared/record/erasable.ts'
 import type { LostEvent } from '#shared/record/lost.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { docOf } from '../yjs/updates.ts'
@@ -10,7 +10,9 @@ import type { SavedPlan } from './savedPlan.ts'
 
 /** The texts and file names of an event. */
 export function wordsOfEvent(event: LostEvent): string[] {
-  const { texts, files } = contentOf([...erasableItems([event]).values()].flatMap(({ versions }) => versions))
+  const { texts, files } = erasableContentOf(
+    [...erasableItems([event]).values()].flatMap(({ versions }) => versions),
+  )
   return [...texts.flatMap(({ values }) => values), ...files.map(({ name }) => name)]
 }
 

@@ -16,23 +16,29 @@ export const NO_WORK = {
   /** Events that a restore took from the server. */
   lost: 0,
 }
-export type Work = typeof NO_WORK
+export type UnsentCounts = typeof NO_WORK
 
-const KINDS = Object.keys(NO_WORK) as (keyof Work)[]
+const KINDS = Object.keys(NO_WORK) as (keyof UnsentCounts)[]
 
-export function sumWork(parts: readonly Partial<Work>[]): Work {
+export function sumWork(parts: readonly Partial<UnsentCounts>[]): UnsentCounts {
   const sum = { ...NO_WORK }
   for (const part of parts) for (const kind of KINDS) sum[kind] += part[kind] ?? 0
   return sum
 }
 
-export const kindsIn = (work: Work): (keyof Work)[] => KINDS.filter((kind) => work[kind] > 0)
+export const kindsIn = (work: UnsentCounts): (keyof UnsentCounts)[] => KINDS.filter((kind) => work[kind] > 0)
 
-export const hasWork = (work: Work): boolean => kindsIn(work).length > 0
+export const hasWork = (work: UnsentCounts): boolean => kindsIn(work).length > 0
 
 /** What is sent by itself once the server takes it. A new plan's text is one of its edits. */
-export const countUnsynced = ({ newPlan, edits, uploads, events }: Work): number =>
+export const countUnsynced = ({ newPlan, edits, uploads, events }: UnsentCounts): number =>
   Math.max(newPlan, edits) + uploads + events
 
 /** The rest, which waits for its owner. */
-export const heldBack = (work: Work): Work => ({ ...work, newPlan: 0, edits: 0, uploads: 0, events: 0 })
+export const heldBack = (work: UnsentCounts): UnsentCounts => ({
+  ...work,
+  newPlan: 0,
+  edits: 0,
+  uploads: 0,
+  events: 0,
+})

@@ -9,7 +9,7 @@ import { FRONT } from '#shared/text/roots.ts'
 import { isDecisionKey } from '#shared/text/decisionKeys.ts'
 import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { followsWords } from '#shared/text/period.ts'
-import { itemsSince, type Written } from '../yjs/structStore.ts'
+import { itemsSince, type WrittenStruct } from '../yjs/structStore.ts'
 import { lastReading } from './lastReading.ts'
 
 export type MergedBacklog = {
@@ -64,7 +64,7 @@ export function mergeBacklog(
 }
 
 /** Who wrote the version in the text: those who typed its words, or else those who changed its block. */
-function writersOf({ kind, block, theirs }: Conflict, written: readonly Written[]): number[] {
+function writersOf({ kind, block, theirs }: Conflict, written: readonly WrittenStruct[]): number[] {
   // Whoever wrote next to a deletion need not be who deleted.
   if (theirs === '') return []
   const here = written.filter((one) => one.blocks.includes(kind === 'front' ? null : block))

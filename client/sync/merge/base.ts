@@ -1,6 +1,6 @@
 import * as Y from 'yjs'
 import type { Fetched } from '../transport/transport.ts'
-import { isPending, type UpdateRow, updatesInOrder } from '../storage/rows.ts'
+import { isPendingRow, type UpdateRow, updatesInOrder } from '../storage/rows.ts'
 import { coversVector } from '../yjs/stateVectors.ts'
 import { contains, docOf, mergeAll } from '../yjs/updates.ts'
 import type { DeletionTest } from './origins.ts'
@@ -19,7 +19,7 @@ export function deletionsSince(base: Y.Doc, fetched: Fetched): DeletionTest {
 
 /** Whether sending the pending rows would add nothing to the relay. */
 export const isOnRelay = (rows: readonly UpdateRow[], fetched: Fetched): boolean =>
-  contains(relayState(fetched), mergeAll(rows.filter(isPending).map((row) => row.update)))
+  contains(relayState(fetched), mergeAll(rows.filter(isPendingRow).map((row) => row.update)))
 
 /**
  * The last state that this device and the relay had in common: the acknowledged rows, and those whose
@@ -32,7 +32,8 @@ export function findBase(doc: Y.Doc, rows: readonly UpdateRow[], fetched: Fetche
   const onRelay = rows.filter((row) => !row.pending || contains(relay, row.update))
   const isAlone = contains(Y.snapshot(doc), incoming)
   // The whole backlog has arrived, and only its acknowledgement was lost.
-  if (onRelay.length === rows.length && (isAlone || rows.filter(isPending).some(hasInsertions))) return null
+  if (onRelay.length === rows.length && (isAlone || rows.filter(isPendingRow).some(hasInsertions)))
+    return null
 
   // A deletion has no author, so the relay may have it from a colleague who replaced the same words. It counts as
   // ours if a later insertion arrived, or if it was sent and nobody else seems to have written.

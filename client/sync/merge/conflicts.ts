@@ -1,8 +1,8 @@
 import type * as Y from 'yjs'
 import type { EventId } from '#shared/plan/ids.ts'
-import type { Choice } from '#shared/record/conflicts.ts'
+import type { ConflictChoice } from '#shared/record/conflicts.ts'
 import type { ChoiceResult } from '#shared/writing/merge/resolve.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import type { Journal } from '../record/journal.ts'
 import { createObservable } from '../../lib/observable.ts'
 import { loadEngine } from './loadEngine.ts'
@@ -10,9 +10,10 @@ import { asChoice } from './origins.ts'
 import type { MergeReport, MergeSummary } from '../storage/mergeReport.ts'
 
 /** `patch` is applied instead of the conflict's, to keep both versions. The record has it as a choice of ours. */
-export type ChoiceOptions = { force?: boolean; patch?: Change | undefined }
+export type ChoiceOptions = { force?: boolean; patch?: StoredChange | undefined }
 
-export const isSettled = (outcome: ChoiceResult): boolean => outcome === 'applied' || outcome === 'unchanged'
+export const isChoiceSettled = (outcome: ChoiceResult): boolean =>
+  outcome === 'applied' || outcome === 'unchanged'
 
 /** Publishes the conflicts that this device's merges found, and records decisions. */
 export class Conflicts {
@@ -48,7 +49,7 @@ export class Conflicts {
   /** The edit is exclusive: if two members choose at once, the later one merges, and it takes effect once. */
   readonly decide = async (
     id: EventId,
-    choice: Choice,
+    choice: ConflictChoice,
     options: ChoiceOptions = {},
   ): Promise<ChoiceResult> => {
     const { applyChoice } = await loadEngine()
@@ -62,7 +63,7 @@ export class Conflicts {
       undo: () => journal.propose({ kind: 'conflict-reopened', event: id }),
       redo: () => journal.propose({ kind: 'conflict-decided', event: id, choice }),
     })
-    if (!isSettled(outcome)) return outcome
+    if (!isChoiceSettled(outcome)) return outcome
     if (journal.waiting.get().some((event) => event.id === id && event.refused !== null)) journal.drop(id)
     else journal.propose({ kind: 'conflict-decided', event: id, choice })
     return outcome

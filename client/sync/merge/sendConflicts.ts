@@ -1,7 +1,7 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { eventApi } from '#shared/wire/routes/events.ts'
 import { call } from '../../api/call.ts'
-import { ApiError, isRetryable } from '../../api/errors.ts'
+import { ResponseError, isRetryable } from '../../api/errors.ts'
 import type { MergeReport } from '../storage/mergeReport.ts'
 
 /**
@@ -12,6 +12,6 @@ export async function sendConflicts(from: UserId, plan: PlanId, { events }: Merg
   for (const body of events)
     await call(eventApi.append, { params: { plan }, body, from }).catch((error: unknown) => {
       // The outbox sends the same event, and shows its refusal.
-      if (!(error instanceof ApiError) || isRetryable(error.code)) throw error
+      if (!(error instanceof ResponseError) || isRetryable(error.code)) throw error
     })
 }

@@ -1,9 +1,9 @@
 import * as Y from 'yjs'
 import { hashOf } from '#shared/plan/lib/hash.ts'
-import { blockOf, type Conflict } from '#shared/text/merge/merging/conflict.ts'
+import { blockIdOfNode, type Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { changedKeys, createNode, deriveId, idsOf } from '#shared/text/merge/node.ts'
 import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { listChanges } from '#shared/writing/merge/pending.ts'
@@ -57,7 +57,7 @@ function versionsOf(record: SetAsideRecord, current: Y.Doc, now: Tree): { base: 
 function placeOf({ kind, field, patch, block }: Conflict): string {
   return kind === 'front'
     ? `front:${field}`
-    : (patch.cell ?? blockOf(patch.to[0] ?? patch.from[0]) ?? block ?? '')
+    : (patch.cell ?? blockIdOfNode(patch.to[0] ?? patch.from[0]) ?? block ?? '')
 }
 
 /** Compares by tokens, so that 30 is not part of 300. */
@@ -114,9 +114,11 @@ export function arrivedPlaces(
   return [...new Set(unlisted.map(placeOf))].filter((place) => !open.has(place))
 }
 
-const blocksOf = ({ from, to, cell }: Change): string[] => [...from, ...to].flatMap(idsOf).concat(cell ?? [])
+const blocksOf = ({ from, to, cell }: StoredChange): string[] =>
+  [...from, ...to].flatMap(idsOf).concat(cell ?? [])
 
-const has = ({ body }: Tree, change: Change): boolean => applyChanges([change], body).outcome === 'unchanged'
+const has = ({ body }: Tree, change: StoredChange): boolean =>
+  applyChanges([change], body).outcome === 'unchanged'
 
 /**
  * Merges what had never reached the server before it was restored. Returns the record's `mine` without the edits that
@@ -132,7 +134,7 @@ export function mergeUnsynced(synced: Uint8Array, { mine }: SetAsideRecord, curr
 
   const changes = changesBetween(base.body, ours.body)
   const clashing = new Set(conflicts.flatMap(({ patch, block }) => [block, ...blocksOf(patch)]))
-  const mayClash = (change: Change): boolean => blocksOf(change).some((id) => clashing.has(id))
+  const mayClash = (change: StoredChange): boolean => blocksOf(change).some((id) => clashing.has(id))
   const unwritten = changes.filter(
     (change) => has(before, change) || (mayClash(change) && !has(tree, change)),
   )

@@ -2,7 +2,7 @@
 import * as Y from 'yjs'
 import { type Conflict, describe } from '#shared/text/merge/merging/conflict.ts'
 import { phrasesNotIn, spaced } from '#shared/text/merge/applying/phrases.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { firstItem } from '#shared/text/yjsInternals.ts'
 import { editBetween } from '#shared/writing/fields/entry.ts'
@@ -34,7 +34,12 @@ function splitText(doc: Y.Doc, other: Y.Doc): { shared: string; own: string } {
  * Tests whether a change adds a phrase that the server had too, and has deleted or holds elsewhere. If the device has it
  * twice, it was copied or typed again. `ours` must keep its deleted content.
  */
-export function undoesOthers(ours: Y.Doc, current: Y.Doc, own: Tree, now: Tree): (change: Change) => boolean {
+export function undoesOthers(
+  ours: Y.Doc,
+  current: Y.Doc,
+  own: Tree,
+  now: Tree,
+): (change: StoredChange) => boolean {
   // Deleted characters stand among the others, so this text has no word boundaries.
   const shared = splitText(ours, current).shared.replaceAll(' ', '')
   const [mine, text] = [spaced(describe(own.body)), spaced(describe(now.body))]

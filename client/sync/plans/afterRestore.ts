@@ -7,9 +7,9 @@ import { planApi } from '#shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'
 import { fileCache } from '../files/fileCache.ts'
 import { forgetPlan, holdingsOf } from '../holdings/holdings.ts'
-import { readText, withText } from '../holdings/storedText.ts'
+import { readStoredDocs, withLocalText } from '../holdings/storedText.ts'
 import { loadEngine } from '../merge/loadEngine.ts'
-import type { Owner } from '../planSession.ts'
+import type { CopyOwner } from '../planSession.ts'
 import { checkAbsence } from '../record/absence.ts'
 import { announceKept, changeKept, type KeptEvent, readKept } from '../record/lostStore.ts'
 import { refreshStoredRecord } from '../record/storedRecord.ts'
@@ -37,7 +37,7 @@ export async function listNewer(user: UserId): Promise<Newer[]> {
   for (const { plan, title, known, work } of await holdingsOf(user)) {
     const absence = known?.absence
     const { doc = null, aside = [] } =
-      absence !== undefined || work.setAside > 0 ? await readText(user, plan) : {}
+      absence !== undefined || work.setAside > 0 ? await readStoredDocs(user, plan) : {}
     let edits = 0
     for (const record of aside.filter(({ reason }) => reason === 'restored'))
       edits += (await loadEngine()).setAsideEdits(record, doc ?? new Y.Doc()).length
@@ -67,16 +67,16 @@ export async function compareWithServer(user: UserId, history: string): Promise<
 }
 
 /** Creates a plan that the server lacks from this device's text, as a draft with the same id. Rejects like `call`. */
-export async function uploadAgain(me: Owner, plan: PlanId): Promise<void> {
+export async function uploadAgain(me: CopyOwner, plan: PlanId): Promise<void> {
   const user = me.user.id
-  const { doc } = await readText(user, plan)
+  const { doc } = await readStoredDocs(user, plan)
   if (doc === null) throw new Error('the text is not on this device')
   const first = Y.encodeStateAsUpdate(doc)
   await fileCache(user).enqueue(plan, filesInUpdate(first))
   const { created } = await call(planApi.create, { body: { id: plan, first: base64(first) }, from: user })
   // If a colleague was first, the old epoch has this copy set aside and compared with theirs.
   if (created)
-    await withText(user, plan, 'readwrite', ({ meta }, tx) => {
+    await withLocalText(user, plan, 'readwrite', ({ meta }, tx) => {
       tx.objectStore('meta').put({ ...meta, standing: null, gone: false }, 'meta')
     })
   await syncClosedPlan(me, plan, new AbortController().signal)

@@ -18,7 +18,7 @@ import { syncClosedPlan } from './sendUnsynced.ts'
 
 /**
  * Keeps a plan's origin, seal and frozen text for a recovery. The frozen text cannot be derived from the text later,
- * because a later version may read it differently. Throws ApiError or NetworkError.
+ * because a later version may read it differently. Throws ResponseError or NetworkError.
  */
 async function copyFacts(user: UserId, row: PlanRow): Promise<void> {
   const { id: plan, stage, seq, createdBy, createdAt, amends } = row
@@ -57,7 +57,7 @@ async function memberNames(from: UserId, plans: PlanId[]): Promise<StoredName[]>
 
 /**
  * Syncs the text and the record of each plan, one at a time, which also sends what waits on the
- * device. Throws ApiError or NetworkError.
+ * device. Throws ResponseError or NetworkError.
  */
 export async function copyCurrentPlans(me: Me, stop: AbortSignal): Promise<void> {
   const user = me.user.id

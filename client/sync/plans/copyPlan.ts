@@ -3,7 +3,7 @@ import type { PlanId } from '#shared/plan/ids.ts'
 import { contentOfNodes } from '#shared/reading/inputs/planJson.ts'
 import { copyContent } from '#shared/text/copyContent.ts'
 import { NetworkError } from '../../api/errors.ts'
-import type { OpenedPlan, Owner, PlanSession } from '../planSession.ts'
+import type { OpenedPlan, CopyOwner, PlanSession } from '../planSession.ts'
 import { openPlan } from '../session/openPlan.ts'
 import { waitUntil } from '../../lib/waitUntil.ts'
 import { createPlan } from './createPlan.ts'
@@ -23,7 +23,7 @@ async function readable({ session, failure }: OpenedPlan, mustSync: boolean): Pr
 
 /** Reads a plan's text, unsynced edits included. Without `mustSync` it reads the local text. */
 export async function readPlanDoc<T>(
-  me: Owner,
+  me: CopyOwner,
   plan: PlanId,
   mustSync: boolean,
   read: (doc: Y.Doc) => T,
@@ -36,7 +36,12 @@ export async function readPlanDoc<T>(
   }
 }
 
-export async function copyPlan(me: Owner, plan: PlanId, suffix: string, mustSync: boolean): Promise<void> {
+export async function copyPlan(
+  me: CopyOwner,
+  plan: PlanId,
+  suffix: string,
+  mustSync: boolean,
+): Promise<void> {
   const { front, nodes } = await readPlanDoc(me, plan, mustSync, (doc) => copyContent(doc, suffix))
   await createPlan(me, front, contentOfNodes(front, nodes).blocks, nodes)
 }

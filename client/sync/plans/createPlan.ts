@@ -13,7 +13,7 @@ import { type DraftNote, writeNotes } from '#shared/text/draftNotes.ts'
 import { type NodeJson, writeBlocks } from '#shared/text/toDoc.ts'
 import type { PlanRow } from '#shared/wire/api.ts'
 import { newFront } from '#shared/writing/import/newFront.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
 import { fileCache } from '../files/fileCache.ts'
 import {
@@ -27,18 +27,18 @@ import { deleteDatabase } from '../storage/idb.ts'
 import { openPlanDatabase, type UpdateRow } from '../storage/rows.ts'
 import { planStoreName } from '../storage/names.ts'
 import { newId } from '../../lib/newId.ts'
-import type { Owner } from '../planSession.ts'
+import type { CopyOwner } from '../planSession.ts'
 import { type CreationRequest, sendCreation, UNREACHABLE } from '../session/sendCreations.ts'
 
 type Extras = { versionName?: string; notes?: readonly DraftNote[]; draftedFrom?: Stamps }
 export type Created = { plan: PlanId; onServer: boolean }
 
 /**
- * Resolves once the plan is on the server or, after a timeout, on this device. Throws ApiError if the server refuses,
- * and the store's error if both store and network fail.
+ * Resolves once the plan is on the server or, after a timeout, on this device. Throws ResponseError if the server
+ * refuses, and the store's error if both store and network fail.
  */
 export async function createPlan(
-  me: Owner,
+  me: CopyOwner,
   front: Front,
   blocks: readonly Block[],
   nodes?: readonly NodeJson[],
@@ -74,14 +74,14 @@ export async function createPlan(
     await settleCreation(me.user.id, plan, null)
     await deleteKnownPlan(me.user.id, plan)
     await deleteDatabase(planStoreName(me.user.id, plan))
-    throw new ApiError(answer.code)
+    throw new ResponseError(answer.code)
   }
   if (answer.kind === 'unreachable' && kept !== null) throw kept
   return { plan, onServer: answer.kind === 'created' }
 }
 
 /** Stores the pending creation, its first row and its home page entry. */
-async function keep(me: Owner, creation: Creation, period: PlanRow['period']): Promise<void> {
+async function keep(me: CopyOwner, creation: Creation, period: PlanRow['period']): Promise<void> {
   const { plan, first, title, createdAt } = creation
   await saveCreation(me.user.id, creation)
   const db = openPlanDatabase(me.user.id, plan)

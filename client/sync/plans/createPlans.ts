@@ -5,11 +5,11 @@ import { commonWords } from '../../i18n/common.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { fileCache } from '../files/fileCache.ts'
 import { createPlan } from './createPlan.ts'
-import type { Owner } from '../planSession.ts'
+import type { CopyOwner } from '../planSession.ts'
 
 /** Creates imported plans in sequence. Returns the path to open: the plan, or home for several. Throws like createPlan. */
 export async function createPlans(
-  me: Owner,
+  me: CopyOwner,
   plans: readonly (PlanContent & { notes?: readonly DraftNote[] })[],
 ): Promise<string> {
   const { importedVersion } = messagesNow(commonWords)

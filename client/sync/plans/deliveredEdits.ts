@@ -7,24 +7,25 @@ import * as Y from 'yjs'
 import type { Me } from '#shared/wire/api.ts'
 import { savedDoc } from '../holdings/readSavedFile.ts'
 import type { SavedPlan } from '../holdings/savedPlan.ts'
-import { withText } from '../holdings/storedText.ts'
-import { resultOf } from '../storage/idb.ts'
+import { withLocalText } from '../holdings/storedText.ts'
+import { requestResult } from '../storage/idb.ts'
 import type { UpdateRow } from '../storage/rows.ts'
-import { contains, docOf, mergeAll, type Range } from '../yjs/updates.ts'
+import { contains, docOf, mergeAll, type ClockSpan } from '../yjs/updates.ts'
 
 /** In the text's `meta` store: the updates that earlier files brought. The number is the format's version. */
 const IMPORTED_EDITS = 'importedEdits.1'
 
 const readImported = async (tx: IDBTransaction): Promise<Uint8Array[]> =>
-  (await resultOf(tx.objectStore('meta').get(IMPORTED_EDITS) as IDBRequest<Uint8Array[] | undefined>)) ?? []
+  (await requestResult(tx.objectStore('meta').get(IMPORTED_EDITS) as IDBRequest<Uint8Array[] | undefined>)) ??
+  []
 
 export async function rememberImported(tx: IDBTransaction, rows: readonly UpdateRow[]): Promise<void> {
   const updates = [...(await readImported(tx)), ...rows.map(({ update }) => update)]
   tx.objectStore('meta').put(updates, IMPORTED_EDITS)
 }
 
-function overlaps(a: readonly Range[], b: readonly Range[]): Range[] {
-  const found: Range[] = []
+function overlaps(a: readonly ClockSpan[], b: readonly ClockSpan[]): ClockSpan[] {
+  const found: ClockSpan[] = []
   for (let [i, j] = [0, 0]; ;) {
     const [left, right] = [a[i], b[j]]
     if (left === undefined || right === undefined) return found
@@ -56,7 +57,7 @@ export async function withDelivered(
 ): Promise<string> {
   if (unsynced === undefined || here === null) return text
   const common = commonState(Y.snapshot(here), Y.snapshot(savedDoc(unsynced)))
-  const earlier = await withText(me.user.id, id, 'readonly', (_, tx) => readImported(tx))
+  const earlier = await withLocalText(me.user.id, id, 'readonly', (_, tx) => readImported(tx))
   const base = mergeAll([fromBase64(text), ...earlier.filter((update) => contains(common, update))])
   const history = docOf(base, { gc: false })
   const isExplained = [...common.sv].every(([client, clock]) => clock <= Y.getState(history.store, client))

@@ -6,8 +6,8 @@ import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
 import { type Holding, holdingsOf } from '../holdings/holdings.ts'
-import { withText } from '../holdings/storedText.ts'
-import { hasWork, NO_WORK, type Work } from '../holdings/work.ts'
+import { withLocalText } from '../holdings/storedText.ts'
+import { hasWork, NO_WORK, type UnsentCounts } from '../holdings/work.ts'
 import { checkAbsence } from '../record/absence.ts'
 import { forgetRecord } from '../record/unsent.ts'
 import { sendCreations } from '../session/sendCreations.ts'
@@ -28,7 +28,7 @@ export type HomePlan = PlanRow & {
   /** With 'not-found', if a restore is the cause. */
   absence?: Absence | undefined
   /** What only this device has. */
-  work: Work
+  work: UnsentCounts
 }
 
 /** `fresh` is false for cached data. */
@@ -36,7 +36,7 @@ export type HomePlans = { plans: HomePlan[]; fresh: boolean; hasMore?: boolean }
 
 /**
  * Sends pending creations, then shows the server's list, newest edit first. Shows the cached list while the network is
- * down or slow. Throws ApiError if the server refuses.
+ * down or slow. Throws ResponseError if the server refuses.
  */
 export async function loadHomePlans(me: Me, show: (home: HomePlans) => void, limit?: number): Promise<void> {
   const asked = askServer(me, limit)
@@ -134,6 +134,6 @@ async function refresh(
 
 /** So that a recovery from this device's file does not bring the plan back. */
 const markDeleted = (user: UserId, plan: PlanId): Promise<void> =>
-  withText(user, plan, 'readwrite', ({ meta }, tx) => {
+  withLocalText(user, plan, 'readwrite', ({ meta }, tx) => {
     tx.objectStore('meta').put({ ...meta, gone: true }, 'meta')
   }).catch((cause: unknown) => console.warn('home:', cause))

@@ -6,19 +6,19 @@ import type { Me } from '#shared/wire/api.ts'
 import { newId } from '../../lib/newId.ts'
 import { savedDoc } from '../holdings/readSavedFile.ts'
 import type { SavedPlan } from '../holdings/savedPlan.ts'
-import { readText, withText } from '../holdings/storedText.ts'
+import { readStoredDocs, withLocalText } from '../holdings/storedText.ts'
 import { saveCreation } from '../storage/deviceIndex.ts'
 import type { SetAsideRecord } from '../storage/setAsideRecord.ts'
-import { isPending, type Meta, type UpdateRow } from '../storage/rows.ts'
+import { isPendingRow, type CopyMeta, type UpdateRow } from '../storage/rows.ts'
 import { changedBlockIds } from '../yjs/changedBlocks.ts'
 import { contains } from '../yjs/updates.ts'
 import { rememberImported, withDelivered } from './deliveredEdits.ts'
 import { withRepeatedDeletions } from './repeatedDeletions.ts'
 
-export type Presence = 'visible' | 'hidden' | 'missing'
+export type PlanVisibility = 'visible' | 'hidden' | 'missing'
 
 /** One piece of a file's work. It is stored once for each `key`. */
-export type Piece = { key: string; store: () => Promise<unknown> }
+export type ImportPiece = { key: string; store: () => Promise<unknown> }
 
 /** No server has this epoch, so a copy with it is treated as one from before a restore. */
 const OTHER_HISTORY = 'imported'
@@ -44,7 +44,7 @@ async function adoptCopy(
   me: Me,
   saved: SavedPlan,
   text: string,
-  presence: Presence,
+  presence: PlanVisibility,
   epoch: string,
 ): Promise<void> {
   const { id: plan, title, unsynced } = saved
@@ -53,8 +53,8 @@ async function adoptCopy(
   const copy: UpdateRow[] = [{ key: plan, update: base, pending: isNew, places: [] }]
   const edits = unsynced === undefined ? [] : [pendingRow(text, unsynced)]
   if (isNew) await saveCreation(user, { plan, first: base, title, createdAt: Date.now(), refused: null })
-  await withText(user, plan, 'readwrite', async ({ rows, meta }, tx) => {
-    if (presence === 'visible' ? rows.some(isPending) : rows.length > 0) {
+  await withLocalText(user, plan, 'readwrite', async ({ rows, meta }, tx) => {
+    if (presence === 'visible' ? rows.some(isPendingRow) : rows.length > 0) {
       const mine = fromBase64(unsynced ?? text)
       const record = { id: newId(), at: Date.now(), base: unsynced ? base : null, mine, keys: [], done: [] }
       tx.objectStore('aside').put({ ...record, reason: 'conflict' } satisfies SetAsideRecord)
@@ -69,19 +69,23 @@ async function adoptCopy(
       schema: SCHEMA_VERSION,
       mayWrite: true,
     }
-    const next: Meta = { generation: meta.generation + 1, standing: isNew ? null : { ...access, epoch } }
+    const next: CopyMeta = { generation: meta.generation + 1, standing: isNew ? null : { ...access, epoch } }
     tx.objectStore('meta').put(next, 'meta')
     await rememberImported(tx, edits)
   })
 }
 
-export async function textPieces(me: Me, saved: SavedPlan, presence: Presence): Promise<Piece[]> {
+export async function textImportPieces(
+  me: Me,
+  saved: SavedPlan,
+  presence: PlanVisibility,
+): Promise<ImportPiece[]> {
   const { id: plan, text, unsynced, setAside = [] } = saved
-  const { doc, meta } = await readText(me.user.id, plan)
+  const { doc, meta } = await readStoredDocs(me.user.id, plan)
   const isHere = (state: string): boolean => doc !== null && contains(Y.snapshot(doc), fromBase64(state))
   const offer = (record: SetAsideRecord): Promise<unknown> =>
-    withText(me.user.id, plan, 'readwrite', (_, tx) => tx.objectStore('aside').put(record))
-  const pieces = setAside.map(({ base, mine, ...rest }): Piece => {
+    withLocalText(me.user.id, plan, 'readwrite', (_, tx) => tx.objectStore('aside').put(record))
+  const pieces = setAside.map(({ base, mine, ...rest }): ImportPiece => {
     const record: SetAsideRecord = {
       ...rest,
       base: base === null ? null : fromBase64(base),

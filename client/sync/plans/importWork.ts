@@ -14,20 +14,20 @@ import type { EventKind } from '#shared/record/subjects.ts'
 import type { Me } from '#shared/wire/api.ts'
 import { lostApi } from '#shared/wire/routes/lost.ts'
 import { call } from '../../api/call.ts'
-import { ApiError, NetworkError } from '../../api/errors.ts'
+import { ResponseError, NetworkError } from '../../api/errors.ts'
 import { fileCache } from '../files/fileCache.ts'
 import type { SavedFile } from '../holdings/readSavedFile.ts'
-import { filesOf } from '../holdings/recoveryFile.ts'
+import { savedPlanFiles } from '../holdings/recoveryFile.ts'
 import type { SavedPlan } from '../holdings/savedPlan.ts'
-import { withText } from '../holdings/storedText.ts'
+import { withLocalText } from '../holdings/storedText.ts'
 import { loadRecord } from '../holdings/stores.ts'
 import { checkAbsence } from '../record/absence.ts'
 import { PrivateCopyStore } from '../record/privateCopyStore.ts'
 import { keepLost } from '../record/lostStore.ts'
 import { RecordStore } from '../record/recordStore.ts'
 import { knownPlans, saveKnownPlan } from '../storage/deviceIndex.ts'
-import { resultOf } from '../storage/idb.ts'
-import { isNewPlan, type Piece, type Presence, textPieces } from './importText.ts'
+import { requestResult } from '../storage/idb.ts'
+import { isNewPlan, type ImportPiece, type PlanVisibility, textImportPieces } from './importText.ts'
 import { syncClosedPlan } from './sendUnsynced.ts'
 
 /** In the text's `meta` store: the hashes of the pieces that were imported. The number is the format's version. */
@@ -71,7 +71,11 @@ async function withRecord(
   await work(store).finally(() => store.close())
 }
 
-async function recordPieces(user: UserId, saved: SavedPlan, presence: Presence): Promise<Piece[]> {
+async function recordPieces(
+  user: UserId,
+  saved: SavedPlan,
+  presence: PlanVisibility,
+): Promise<ImportPiece[]> {
   const { id: plan, unsent, conflicts = [], lost = [], drafts = [], suggesting = [] } = saved
   const here = await loadRecord(user, plan)
   const present = new Set([...presentAuthors(here.events).keys(), ...here.waiting.map(({ id }) => id)])
@@ -111,11 +115,11 @@ async function recordPieces(user: UserId, saved: SavedPlan, presence: Presence):
   ]
 }
 
-async function presenceOf(user: UserId, plan: PlanId): Promise<Presence> {
+async function presenceOf(user: UserId, plan: PlanId): Promise<PlanVisibility> {
   try {
     return (await call(lostApi.presence, { params: { id: plan }, from: user })).presence
   } catch (error) {
-    if (error instanceof ApiError && error.code === 'not-found') return 'hidden'
+    if (error instanceof ResponseError && error.code === 'not-found') return 'hidden'
     throw error
   }
 }
@@ -126,13 +130,13 @@ async function sync(me: Me, plan: PlanId): Promise<void> {
 }
 
 const readImported = async (tx: IDBTransaction): Promise<string[]> =>
-  (await resultOf(tx.objectStore('meta').get(IMPORTED) as IDBRequest<string[] | undefined>)) ?? []
+  (await requestResult(tx.objectStore('meta').get(IMPORTED) as IDBRequest<string[] | undefined>)) ?? []
 
 /** Queues only the files of unsent work. The server asks for others that it has lost. */
 async function storeFiles(user: UserId, saved: SavedPlan, files: SavedFile['files']): Promise<void> {
   const erased = erasedFiles((await loadRecord(user, saved.id)).events)
-  const queued = filesOf({ ...saved, text: undefined, setAside: [], lost: [], events: [] })
-  for (const hash of new Set(filesOf(saved))) {
+  const queued = savedPlanFiles({ ...saved, text: undefined, setAside: [], lost: [], events: [] })
+  for (const hash of new Set(savedPlanFiles(saved))) {
     const file = files.get(hash)
     if (file === undefined || erased.includes(hash)) continue
     await fileCache(user).put(hash, file)
@@ -146,8 +150,11 @@ async function importPlan(me: Me, saved: SavedPlan, files: SavedFile['files']): 
   const presence = await presenceOf(user, plan)
   // The file is compared with the server's text and record as they are now.
   if (presence === 'visible') await sync(me, plan)
-  const imported = new Set(await withText(user, plan, 'readonly', (_, tx) => readImported(tx)))
-  const pieces = [...(await textPieces(me, saved, presence)), ...(await recordPieces(user, saved, presence))]
+  const imported = new Set(await withLocalText(user, plan, 'readonly', (_, tx) => readImported(tx)))
+  const pieces = [
+    ...(await textImportPieces(me, saved, presence)),
+    ...(await recordPieces(user, saved, presence)),
+  ]
     .map(({ key, store }) => ({ hash: fingerprintOf(key), store }))
     .filter(({ hash }) => !imported.has(hash))
   if (pieces.length === 0) return false
@@ -157,7 +164,7 @@ async function importPlan(me: Me, saved: SavedPlan, files: SavedFile['files']): 
   await storeFiles(user, saved, files)
   for (const { hash, store } of pieces) {
     await store()
-    await withText(user, plan, 'readwrite', async (_, tx) => {
+    await withLocalText(user, plan, 'readwrite', async (_, tx) => {
       tx.objectStore('meta').put([...(await readImported(tx)), hash], IMPORTED)
     })
   }
@@ -170,7 +177,7 @@ async function importPlan(me: Me, saved: SavedPlan, files: SavedFile['files']): 
 
 /** Returns the plans of which the file had something new. Rejects like `call`, and can then be repeated. */
 export async function importWork(me: Me, file: SavedFile): Promise<SavedPlan[]> {
-  if (file.account.user.id !== me.user.id) throw new ApiError('not-allowed')
+  if (file.account.user.id !== me.user.id) throw new ResponseError('not-allowed')
   const changed: SavedPlan[] = []
   for (const saved of file.plans) if (await importPlan(me, saved, file.files)) changed.push(saved)
   return changed

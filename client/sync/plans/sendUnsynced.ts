@@ -1,13 +1,17 @@
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { StoredName } from '../record/recordStore.ts'
 import { openInBackground } from '../session/openPlan.ts'
-import type { Owner, PlanSession } from '../planSession.ts'
+import type { CopyOwner, PlanSession } from '../planSession.ts'
 
 /** Timeout per plan. */
 const GIVE_UP_MS = 30_000
 
 /** Syncs closed plans in sequence. Resolves when each is sent, refused or timed out, or when `stop` aborts. */
-export async function sendUnsynced(me: Owner, plans: readonly PlanId[], stop: AbortSignal): Promise<void> {
+export async function sendUnsynced(
+  me: CopyOwner,
+  plans: readonly PlanId[],
+  stop: AbortSignal,
+): Promise<void> {
   for (const plan of plans) if (!stop.aborted) await syncClosedPlan(me, plan, stop)
 }
 
@@ -22,7 +26,7 @@ const isRefused = ({ facts }: PlanSession): boolean => (facts.get().refused ?? '
 
 /** Syncs a plan's text and record both ways, and stores `members` with them. False if refused, timed out or stopped. */
 export async function syncClosedPlan(
-  me: Owner,
+  me: CopyOwner,
   plan: PlanId,
   stop: AbortSignal,
   members?: readonly StoredName[],

@@ -1,7 +1,7 @@
 import { serverApi } from '#shared/wire/routes/server.ts'
 import { sessionApi } from '#shared/wire/routes/session.ts'
 import { call } from '../../api/call.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { clearMe } from '../storage/deviceIndex.ts'
 
 /** Signs out of every committee, and marks the users' stores for `forgetSignedOut` (RULES L2). Throws NetworkError. */
@@ -11,7 +11,7 @@ export async function signOut(): Promise<void> {
   try {
     await call(sessionApi.logout, { from: null })
   } catch (error) {
-    if (!(error instanceof ApiError && error.code === 'signed-out')) throw error
+    if (!(error instanceof ResponseError && error.code === 'signed-out')) throw error
   }
   await clearMe(server?.epoch)
 }

@@ -1,7 +1,7 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { lostApi } from '#shared/wire/routes/lost.ts'
 import { call } from '../../api/call.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { cachedRoots } from '../storage/baselineCache.ts'
 import {
   type Absence,
@@ -28,7 +28,7 @@ async function askAbsence(user: UserId, plan: PlanId): Promise<Absence | undefin
     if (presence === 'hidden') return ((await epochOf(user, plan)) ?? epoch) === epoch ? undefined : presence
     return presence === 'missing' ? presence : undefined
   } catch (error) {
-    if (error instanceof ApiError && error.code === 'not-found') return undefined
+    if (error instanceof ResponseError && error.code === 'not-found') return undefined
     throw error
   }
 }

@@ -1,7 +1,7 @@
 import { createObservable, type Observable } from '../../lib/observable.ts'
-import { type Draft, hasWords, type RecordStore } from './recordStore.ts'
+import { type RecordDraft, draftHasWords, type RecordStore } from './recordStore.ts'
 
-type ByKey = ReadonlyMap<string, Draft>
+type ByKey = ReadonlyMap<string, RecordDraft>
 
 /** One user's unfinished comments and forms in one plan, or in none. Each change is in memory at once, and then on disk. */
 export class FormDrafts implements Observable<ByKey> {
@@ -15,7 +15,7 @@ export class FormDrafts implements Observable<ByKey> {
   private readonly store: Pick<RecordStore, 'saveDraft'>
   private readonly onDeleted: () => void
   /** The changes that are not on disk yet. */
-  private readonly unstored = new Map<string, Draft>()
+  private readonly unstored = new Map<string, RecordDraft>()
   /** The keys whose last write failed. */
   private readonly failed = new Set<string>()
   /** The comment boxes in which this tab has typed. They show `all`, so another tab's words must not replace theirs. */
@@ -27,7 +27,7 @@ export class FormDrafts implements Observable<ByKey> {
   }
 
   /** An empty draft deletes the one with its key. */
-  keep(draft: Draft): void {
+  keep(draft: RecordDraft): void {
     const { key } = draft
     const all = new Map(this.get())
     if (draft.text === '' && draft.anchor === null) all.delete(key)
@@ -55,8 +55,8 @@ export class FormDrafts implements Observable<ByKey> {
   }
 
   /** Takes over what the store holds, which another tab may have changed, and repeats the writes that failed. */
-  restore(stored: readonly Draft[]): void {
-    const isNewerHere = ({ key }: Draft): boolean => this.unstored.has(key) || this.typedHere.has(key)
+  restore(stored: readonly RecordDraft[]): void {
+    const isNewerHere = ({ key }: RecordDraft): boolean => this.unstored.has(key) || this.typedHere.has(key)
     const drafts = [
       ...stored.filter((draft) => !isNewerHere(draft)),
       ...[...this.get().values()].filter(isNewerHere),
@@ -80,7 +80,7 @@ export class FormDrafts implements Observable<ByKey> {
       await this.store.saveDraft(draft)
       if (this.unstored.get(key) === draft) this.unstored.delete(key)
       this.failed.delete(key)
-      if (!hasWords(draft)) this.onDeleted()
+      if (!draftHasWords(draft)) this.onDeleted()
     } catch (cause) {
       console.warn('drafts:', cause)
       if (this.unstored.has(key)) this.failed.add(key)

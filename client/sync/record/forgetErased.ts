@@ -1,7 +1,7 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { ErasureNotices } from '#shared/wire/routes/erasure.ts'
 import { fileCache } from '../files/fileCache.ts'
-import { cachedRoots, readBaseline, saveBaseline } from '../storage/baselineCache.ts'
+import { cachedRoots, readCachedBaseline, saveBaseline } from '../storage/baselineCache.ts'
 import { compactStorage } from '../storage/compact.ts'
 import { knownPlans } from '../storage/deviceIndex.ts'
 import { forgetPeople } from '../storage/heldFacts.ts'
@@ -12,7 +12,7 @@ import { refreshStoredRecord } from './storedRecord.ts'
 async function forgetNames(user: UserId, plan: PlanId, people: readonly UserId[]): Promise<void> {
   const store = new RecordStore(user, plan)
   await store.deleteNames(people).finally(() => store.close())
-  const cached = await readBaseline(user, plan)
+  const cached = await readCachedBaseline(user, plan)
   if (cached?.roster.some(({ id }) => people.includes(id)))
     await saveBaseline(user, plan, {
       ...cached,

@@ -16,7 +16,7 @@ import type { Reader } from '#shared/record/visibility.ts'
 import { stateFor } from '#shared/record/withholding.ts'
 import { eventApi } from '#shared/wire/routes/events.ts'
 import { call } from '../../api/call.ts'
-import { ApiError, NetworkError } from '../../api/errors.ts'
+import { ResponseError, NetworkError } from '../../api/errors.ts'
 import { createObservable, type Observable } from '../../lib/observable.ts'
 import { newId } from '../../lib/newId.ts'
 import { warnOnLeave } from '../../lib/warnOnLeave.ts'
@@ -25,11 +25,17 @@ import { FormDrafts } from './drafts.ts'
 import { offerLost } from './offerLost.ts'
 import { Outbox } from './outbox.ts'
 import { RecordKeeper } from './recordKeeper.ts'
-import { type Draft, RecordStore, type StoredName, type StoredRecord, type Waiting } from './recordStore.ts'
+import {
+  type RecordDraft,
+  RecordStore,
+  type StoredName,
+  type StoredRecord,
+  type Waiting,
+} from './recordStore.ts'
 import { RetryLoop } from './retryLoop.ts'
-import { type Applied, type Chain, SeenEvents } from './seenEvents.ts'
+import { type AppliedEvents, type Chain, SeenEvents } from './seenEvents.ts'
 
-export type Host = {
+export type JournalHost = {
   plan: PlanId
   facts: Observable<{ connected: boolean; pendingPlaces: number }>
   onRecord: (listener: (seq: number, event?: unknown) => void) => () => void
@@ -42,7 +48,7 @@ export type Host = {
 const memberIds = (names: readonly StoredName[]): UserId[] =>
   names.flatMap(([id, , , isOutsider]) => (isOutsider ? [] : id))
 
-export type Standing = { role?: Role; guest?: true | undefined }
+export type JournalViewer = { role?: Role; guest?: true | undefined }
 
 /**
  * A plan's record on this device: available offline, synced with the server and other tabs (docs/develop/record.md).
@@ -76,8 +82,8 @@ export class Journal {
   /** Whether the last sync reached the server, and what it fetched is on disk. */
   readonly isCurrent = createObservable(false)
   private readonly user: UserId
-  private readonly standing: Standing
-  private readonly session: Host
+  private readonly standing: JournalViewer
+  private readonly session: JournalHost
   private readonly store: RecordStore
   private readonly outbox: Outbox
   private readonly seen: SeenEvents
@@ -96,7 +102,7 @@ export class Journal {
   )
   private readonly requestSync = this.syncing.request
 
-  constructor(user: UserId, session: Host, standing: Standing = {}) {
+  constructor(user: UserId, session: JournalHost, standing: JournalViewer = {}) {
     this.plan = session.plan
     this.user = user
     this.standing = standing
@@ -159,7 +165,7 @@ export class Journal {
     return id
   }
 
-  /** Posts an event now, bypassing the outbox. Rejects with ApiError or NetworkError; retry with the same id. */
+  /** Posts an event now, bypassing the outbox. Rejects with ResponseError or NetworkError; retry with the same id. */
   readonly submit = async (body: PlanEventBody, id = EventId.parse(newId())): Promise<EventId> => {
     const event = await this.post({ id, body })
     this.receive(event.seq, event)
@@ -185,7 +191,7 @@ export class Journal {
     void this.outbox.drop(id)
   }
 
-  keepDraft(draft: Draft): void {
+  keepDraft(draft: RecordDraft): void {
     this.drafts.keep(draft)
   }
 
@@ -254,7 +260,7 @@ export class Journal {
     } catch (error) {
       this.mustFetch = true
       // A refusal holds until the access or the connection changes, and either starts a sync.
-      if (error instanceof ApiError) return error.code === 'too-many' ? 'retry' : 'done'
+      if (error instanceof ResponseError) return error.code === 'too-many' ? 'retry' : 'done'
       if (!(error instanceof NetworkError)) console.error('journal:', error)
       return 'retry'
     }
@@ -295,7 +301,7 @@ export class Journal {
     return role === undefined ? null : { user: this.user, role, guest: this.standing.guest }
   }
 
-  private async keep(applied: Applied): Promise<void> {
+  private async keep(applied: AppliedEvents): Promise<void> {
     const { events, replace } = applied
     if ((events.length === 0 && !replace) || this.isClosed()) return
     this.outbox.onApplied()

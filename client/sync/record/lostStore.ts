@@ -2,7 +2,7 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { LostEvent } from '#shared/record/lost.ts'
 import { createObservable } from '../../lib/observable.ts'
-import { Idb, resultOf } from '../storage/idb.ts'
+import { Idb, requestResult } from '../storage/idb.ts'
 import { lostStoreName } from '../storage/names.ts'
 
 /** `isQuiet` marks an erasure whose content has not come back, which needs no notice. */
@@ -41,7 +41,7 @@ function joined(events: readonly KeptEvent[] = [], more: readonly KeptEvent[] = 
 /** If the store fails, only those that are still in memory. */
 export async function readKept(user: UserId): Promise<KeptEvents[]> {
   const read = (store: IDBObjectStore): Promise<KeptEvents[]> =>
-    resultOf(store.getAll() as IDBRequest<KeptEvents[]>)
+    requestResult(store.getAll() as IDBRequest<KeptEvents[]>)
   const held = new Map(unstoredOf(user))
   const all = new Map(
     (await run(user, 'readonly', read).catch(() => [])).map(({ plan, events }) => [plan, events]),
@@ -61,7 +61,7 @@ export async function changeKept(
   const changed = held.length === 0 ? held : change(held)
   plans.set(plan, changed)
   const events = await run(user, 'readwrite', async (store) => {
-    const stored = await resultOf(store.get(plan) as IDBRequest<KeptEvents | undefined>)
+    const stored = await requestResult(store.get(plan) as IDBRequest<KeptEvents | undefined>)
     const all = change(joined(stored?.events, held))
     if (all.length === 0) store.delete(plan)
     else store.put({ plan, events: all })

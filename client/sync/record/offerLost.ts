@@ -3,7 +3,7 @@ import { isErasure } from '#shared/record/erasable.ts'
 import { isResentBy } from '#shared/record/lost.ts'
 import { lostApi, MAX_LOST_AT_ONCE } from '#shared/wire/routes/lost.ts'
 import { call } from '../../api/call.ts'
-import { ApiError, isRetryable } from '../../api/errors.ts'
+import { ResponseError, isRetryable } from '../../api/errors.ts'
 import { fileCache } from '../files/fileCache.ts'
 import { sendFile } from '../files/transfer.ts'
 import { announceKept, changeKept, type KeptEvent, readKept } from './lostStore.ts'
@@ -12,7 +12,7 @@ import { announceKept, changeKept, type KeptEvent, readKept } from './lostStore.
 const MAX_CHARACTERS = 200_000
 
 /** `isWaiting`: the record refused some of the user's own, and may take them once it has changed. */
-export type Offered = { hasSettled: boolean; isWaiting: boolean }
+export type LostOfferResult = { hasSettled: boolean; isWaiting: boolean }
 
 function inBatches(events: readonly KeptEvent[]): KeptEvent[][] {
   const batches: KeptEvent[][] = []
@@ -28,7 +28,7 @@ function inBatches(events: readonly KeptEvent[]): KeptEvent[][] {
 }
 
 function rethrowIfRetryable(error: unknown): null {
-  if (error instanceof ApiError && !isRetryable(error.code)) return null
+  if (error instanceof ResponseError && !isRetryable(error.code)) return null
   throw error
 }
 
@@ -59,7 +59,7 @@ async function offerBatch(
 }
 
 /** Offers the server the events that it has lost, and drops those that are settled (RULES J13). Rejects like `call`. */
-export async function offerLost(user: UserId, plan: PlanId): Promise<Offered> {
+export async function offerLost(user: UserId, plan: PlanId): Promise<LostOfferResult> {
   const events = (await readKept(user)).find((kept) => kept.plan === plan)?.events ?? []
   let left = events
   try {

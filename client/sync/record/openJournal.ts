@@ -3,19 +3,19 @@ import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { createObservable, shallowEqual } from '../../lib/observable.ts'
 import { poll } from '../../lib/poll.ts'
 import { recordStoreName } from '../storage/names.ts'
-import { type Host, Journal, type Standing } from './journal.ts'
+import { type JournalHost, Journal, type JournalViewer } from './journal.ts'
 
 /** The journal closes with its last holder. */
 export type HeldJournal = { journal: Journal; close: () => Promise<void> }
 
 /** The holders of a journal, as one host. */
-class Holders implements Host {
+class Holders implements JournalHost {
   readonly plan: PlanId
   readonly facts = createObservable({ connected: false, pendingPlaces: 0 }, shallowEqual)
   readonly access = createObservable<{ role: string } | null>(null)
   /** Null for a holder without a session. */
-  readonly all: (Host | null)[] = []
-  private readonly listeners = new Set<Parameters<Host['onRecord']>[0]>()
+  readonly all: (JournalHost | null)[] = []
+  private readonly listeners = new Set<Parameters<JournalHost['onRecord']>[0]>()
   private stopPolling: (() => void) | null = null
 
   constructor(plan: PlanId) {
@@ -24,13 +24,13 @@ class Holders implements Host {
 
   readonly isPolled = (): boolean => this.all.includes(null)
 
-  readonly onRecord: Host['onRecord'] = (listener) => {
+  readonly onRecord: JournalHost['onRecord'] = (listener) => {
     this.listeners.add(listener)
     return () => this.listeners.delete(listener)
   }
 
   /** Returns the function that removes it. */
-  add(session: Host | null): () => void {
+  add(session: JournalHost | null): () => void {
     const stops = [
       session?.onRecord(this.announce),
       session?.facts.subscribe(this.update),
@@ -70,9 +70,9 @@ const open = new Map<string, { holders: Holders; journal: Journal }>()
 
 /** A session's socket keeps the journal current. Without one it polls, so that reporting needs neither text nor socket. */
 export function openJournal(
-  me: Standing & { user: { id: UserId } },
+  me: JournalViewer & { user: { id: UserId } },
   plan: PlanId,
-  session: Host | null = null,
+  session: JournalHost | null = null,
 ): HeldJournal {
   const key = recordStoreName(me.user.id, plan)
   const holders = open.get(key)?.holders ?? new Holders(plan)

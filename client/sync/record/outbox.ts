@@ -1,7 +1,7 @@
 import type { EventId } from '#shared/plan/ids.ts'
 import { rulesOf } from '#shared/record/decide.ts'
 import type { PlanEventBody, ProposedEvent } from '#shared/record/events.ts'
-import { ApiError, isRetryable } from '../../api/errors.ts'
+import { ResponseError, isRetryable } from '../../api/errors.ts'
 import { createObservable } from '../../lib/observable.ts'
 import type { RecordStore, Waiting } from './recordStore.ts'
 
@@ -118,7 +118,7 @@ export class Outbox {
         await this.options.post({ id, body })
         this.accepted.add(id)
       } catch (error) {
-        if (!(error instanceof ApiError) || isRetryable(error.code)) throw error
+        if (!(error instanceof ResponseError) || isRetryable(error.code)) throw error
         await this.change({ ...event, tried: true, refused: error.code })
       }
     }

@@ -1,5 +1,5 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
-import { Idb, resultOf } from '../storage/idb.ts'
+import { Idb, requestResult } from '../storage/idb.ts'
 import { draftStoreName } from '../storage/names.ts'
 
 /** A private copy of a plan: the Yjs state that was copied, and one update for each time that it was opened and edited. */
@@ -13,7 +13,7 @@ const ALL = [BASES, EDITS]
 const editKeys = (id: string): IDBKeyRange => IDBKeyRange.bound([id, 0], [id, Infinity])
 
 const readEdits = (tx: IDBTransaction, id: string): Promise<Uint8Array[]> =>
-  resultOf(tx.objectStore(EDITS).getAll(editKeys(id)) as IDBRequest<Uint8Array[]>)
+  requestResult(tx.objectStore(EDITS).getAll(editKeys(id)) as IDBRequest<Uint8Array[]>)
 
 /** What one user has typed in a plan's 建议模式 and not submitted. */
 export class PrivateCopyStore {
@@ -34,8 +34,8 @@ export class PrivateCopyStore {
     return this.db.run('readonly', ALL, async (tx) => {
       const bases = tx.objectStore(BASES)
       const drafts: StoredDraft[] = []
-      for (const id of (await resultOf(bases.getAllKeys())) as string[]) {
-        const base = await resultOf(bases.get(id) as IDBRequest<Uint8Array>)
+      for (const id of (await requestResult(bases.getAllKeys())) as string[]) {
+        const base = await requestResult(bases.get(id) as IDBRequest<Uint8Array>)
         drafts.push({ id, base, edits: await readEdits(tx, id) })
       }
       return drafts
@@ -46,7 +46,7 @@ export class PrivateCopyStore {
   save({ id, base }: Pick<StoredDraft, 'id' | 'base'>, client: number, edit: Uint8Array): Promise<void> {
     return this.db.run('readwrite', ALL, async (tx) => {
       tx.objectStore(EDITS).put(edit, [id, client])
-      if ((await resultOf(tx.objectStore(BASES).count(id))) === 0) tx.objectStore(BASES).put(base, id)
+      if ((await requestResult(tx.objectStore(BASES).count(id))) === 0) tx.objectStore(BASES).put(base, id)
     })
   }
 

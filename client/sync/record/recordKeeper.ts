@@ -6,7 +6,7 @@ import { holdLost, keepLost } from './lostStore.ts'
 import type { Outbox } from './outbox.ts'
 import type { RecordStore, StoredRecord } from './recordStore.ts'
 import { RetryLoop } from './retryLoop.ts'
-import type { Applied, SeenEvents } from './seenEvents.ts'
+import type { AppliedEvents, SeenEvents } from './seenEvents.ts'
 
 type Options = {
   user: UserId
@@ -32,7 +32,7 @@ export class RecordKeeper {
   private readonly loop = new RetryLoop(() => this.catchUp())
   /** 'changed': another tab or an import may have written since the last read. */
   private state: 'unread' | 'changed' | 'read' = 'unread'
-  private unwritten: Applied[] = []
+  private unwritten: AppliedEvents[] = []
 
   constructor(options: Options) {
     this.options = options
@@ -46,7 +46,7 @@ export class RecordKeeper {
   }
 
   /** Settles once the events are stored, or the store has failed. */
-  write(applied: Applied): Promise<void> {
+  write(applied: AppliedEvents): Promise<void> {
     holdLost(this.options.user, this.options.plan, applied.lost ?? [])
     this.unwritten.push(applied)
     this.loop.request()

@@ -1,11 +1,11 @@
 import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
-import type { Decision } from '#shared/record/consultation.ts'
+import type { CommentDecision } from '#shared/record/consultation.ts'
 import { erasureIn } from '#shared/record/entries.ts'
 import type { ProposedEvent, RawEvent } from '#shared/record/events.ts'
 import type { Circle, ThreadAudience } from '#shared/record/roles.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
-import { commitEarly, Idb, resultOf } from '../storage/idb.ts'
+import { commitEarly, Idb, requestResult } from '../storage/idb.ts'
 import { formStoreName, recordStoreName } from '../storage/names.ts'
 
 /** An event in the outbox. */
@@ -30,19 +30,20 @@ export type FormState = {
  * An unfinished comment, reply, edit, answer or form. `key` is a `NewKey`, the thread's id, an `editKey`, an `answerKey` or,
  * for a form, random.
  */
-export type Draft = {
+export type RecordDraft = {
   key: string
   text: string
   anchor: Anchor | null
   suggestion?: string | undefined
-  decision?: Decision
+  decision?: CommentDecision
   /** The audience that its box showed. */
   audience?: ThreadAudience | undefined
   /** Only a form has this. `label` tells its author where she typed; a recovery file carries no `state`. */
   form?: { label: string; state?: FormState } | undefined
 }
 
-export const hasWords = ({ text, suggestion }: Draft): boolean => text !== '' || suggestion !== undefined
+export const draftHasWords = ({ text, suggestion }: RecordDraft): boolean =>
+  text !== '' || suggestion !== undefined
 
 export const editKey = (remark: EventId): string => `edit ${remark}`
 export const answerKey = (thread: EventId): string => `answer ${thread}`
@@ -58,7 +59,7 @@ export type StoredName = [
 export type StoredRecord = {
   events: RawEvent[]
   waiting: Waiting[]
-  drafts: Draft[]
+  drafts: RecordDraft[]
   names: StoredName[]
 }
 
@@ -93,11 +94,11 @@ export class RecordStore {
   load(fromSeq = 0): Promise<StoredRecord> {
     return this.run('readonly', ALL, async (tx) => {
       const all = <T>(store: string, range: IDBKeyRange | null = null): Promise<T[]> =>
-        resultOf(tx.objectStore(store).getAll(range) as IDBRequest<T[]>)
+        requestResult(tx.objectStore(store).getAll(range) as IDBRequest<T[]>)
       return {
         events: await all<RawEvent>('events', fromSeq > 0 ? IDBKeyRange.lowerBound(fromSeq) : null),
         waiting: await all<Waiting>('outbox'),
-        drafts: await all<Draft>('drafts'),
+        drafts: await all<RecordDraft>('drafts'),
         names: await all<StoredName>('names'),
       }
     })
@@ -114,11 +115,11 @@ export class RecordStore {
       // Read up front: a year of reports would otherwise wait for two lookups each.
       const seqs = events.map(({ seq }) => seq).sort((a, b) => a - b)
       const range = IDBKeyRange.bound((seqs[0] ?? 0) - 1, seqs.at(-1) ?? 0)
-      const existing = await resultOf(store.getAll(range) as IDBRequest<RawEvent[]>)
+      const existing = await requestResult(store.getAll(range) as IDBRequest<RawEvent[]>)
       const hashes = new Map(events.map(({ seq, hash }) => [seq, hash]))
       if (existing.some(({ seq, hash }) => (hashes.get(seq) ?? previous ?? hash) !== hash)) return false
       const erasedHashes = new Set(existing.filter(({ body }) => body === null).map(({ hash }) => hash))
-      const outbox = await resultOf(tx.objectStore('outbox').getAll() as IDBRequest<Waiting[]>)
+      const outbox = await requestResult(tx.objectStore('outbox').getAll() as IDBRequest<Waiting[]>)
       const waiting = new Set(outbox.map(({ id }) => id))
       for (const event of events) {
         // A slower tab must not write back a body that another tab has erased.
@@ -127,7 +128,7 @@ export class RecordStore {
         const erased = erasureIn(event)?.event
         if (erased === undefined) continue
         await dropDraftsOf(tx, erased)
-        const target = await resultOf(store.index('id').get(erased) as IDBRequest<RawEvent | undefined>)
+        const target = await requestResult(store.index('id').get(erased) as IDBRequest<RawEvent | undefined>)
         if (target !== undefined) store.put({ ...target, body: null, salt: null, standIn: undefined })
       }
       return true
@@ -140,7 +141,7 @@ export class RecordStore {
     const { order: _loaded, ...event } = waiting
     return this.run('readwrite', 'outbox', async (tx) => {
       const outbox = tx.objectStore('outbox')
-      const order = await resultOf(outbox.index('id').getKey(event.id))
+      const order = await requestResult(outbox.index('id').getKey(event.id))
       outbox.put(order === undefined ? event : { ...event, order })
     })
   }
@@ -149,9 +150,9 @@ export class RecordStore {
     return this.run('readwrite', 'outbox', (tx) => dropWaiting(tx, id))
   }
 
-  saveDraft(draft: Draft): Promise<void> {
+  saveDraft(draft: RecordDraft): Promise<void> {
     // A deletion waits for the outbox, which may be storing the event that the draft has become.
-    if (!hasWords(draft))
+    if (!draftHasWords(draft))
       return this.run('readwrite', ['drafts', 'outbox'], async (tx) => {
         tx.objectStore('drafts').delete(draft.key)
       })
@@ -166,7 +167,7 @@ export class RecordStore {
     return this.run('readwrite', 'names', async (tx) => {
       const store = tx.objectStore('names')
       const current = new Set(members.map(([id]) => id))
-      for (const [id, name, circle] of await resultOf(store.getAll() as IDBRequest<StoredName[]>))
+      for (const [id, name, circle] of await requestResult(store.getAll() as IDBRequest<StoredName[]>))
         if (!current.has(id)) store.put([id, name, circle, true] satisfies StoredName, id)
       for (const member of members) store.put(member, member[0])
     })
@@ -206,12 +207,12 @@ export class RecordStore {
 
 async function dropDraftsOf(tx: IDBTransaction, erased: EventId): Promise<void> {
   const drafts = tx.objectStore('drafts')
-  for (const { key, form } of await resultOf(drafts.getAll() as IDBRequest<Draft[]>))
+  for (const { key, form } of await requestResult(drafts.getAll() as IDBRequest<RecordDraft[]>))
     if (key === editKey(erased) || form?.state?.source === erased) drafts.delete(key)
 }
 
 async function dropWaiting(tx: IDBTransaction, id: EventId): Promise<void> {
   const outbox = tx.objectStore('outbox')
-  const order = await resultOf(outbox.index('id').getKey(id))
+  const order = await requestResult(outbox.index('id').getKey(id))
   if (order !== undefined) outbox.delete(order)
 }

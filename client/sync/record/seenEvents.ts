@@ -16,7 +16,7 @@ import { createObservable } from '../../lib/observable.ts'
 export type Chain = 'whole' | 'broken'
 
 /** Events that were applied and should be stored. With `replace`, they are the whole journal, which lacks `lost`. */
-export type Applied = { events: readonly RawEvent[]; replace: boolean; lost?: readonly LostEvent[] }
+export type AppliedEvents = { events: readonly RawEvent[]; replace: boolean; lost?: readonly LostEvent[] }
 
 type Head = Pick<RawEvent, 'seq' | 'hash'>
 
@@ -85,7 +85,7 @@ export class SeenEvents {
   }
 
   /** Applies the `received` events, and fetches only if they leave a gap or `mustFetch` is set. Rejects like `call`. */
-  async update(received: readonly RawEvent[], mustFetch: boolean): Promise<Applied> {
+  async update(received: readonly RawEvent[], mustFetch: boolean): Promise<AppliedEvents> {
     if (this.contradicts(received)) return this.replace()
     const { head } = this
     const bySeq = new Map(received.filter(({ seq }) => seq > head.seq).map((event) => [event.seq, event]))
@@ -103,7 +103,7 @@ export class SeenEvents {
    * Fetches the journal again if this copy was made for another audience: a thread or a file was opened to everybody,
    * or the reader's role has changed (RULES J11). Rejects like `call`.
    */
-  async matchAudience(reader: Reader | null): Promise<Applied> {
+  async matchAudience(reader: Reader | null): Promise<AppliedEvents> {
     const audience = `${reader?.role} ${reader?.guest} ${this.opened.size} ${this.remainders} ${this.sharings}`
     const events = audience !== this.audience && this.isStale(reader) ? await this.fetchAfter(0) : null
     this.audience = audience
@@ -134,12 +134,12 @@ export class SeenEvents {
   }
 
   /** Takes the server's journal as it is; `chain` warns the user. */
-  private async replace(): Promise<Applied> {
+  private async replace(): Promise<AppliedEvents> {
     this.chain.set('broken')
     return this.reset(await this.fetchAfter(0))
   }
 
-  private reset(events: readonly RawEvent[]): Applied {
+  private reset(events: readonly RawEvent[]): AppliedEvents {
     const lost = findLost(this.all(), events)
     this.hashes = []
     this.byId = new Map()

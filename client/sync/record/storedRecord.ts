@@ -3,7 +3,7 @@ import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { isErasure } from '#shared/record/erasable.ts'
 import { findLost, isResentBy } from '#shared/record/lost.ts'
 import { INITIAL_STATE, reducePending } from '#shared/record/reduce.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import { checkAbsence } from './absence.ts'
 import { keepLost } from './lostStore.ts'
 import { offerLost } from './offerLost.ts'
@@ -31,7 +31,7 @@ export async function refreshStoredRecord(user: UserId, plan: PlanId): Promise<R
       const mustWait = waiting.some(({ body, refused }) => refused === null && isErasure(body.kind))
       if (!mustWait && (await offerLost(user, plan)).hasSettled) await update()
     } catch (error) {
-      if (!(error instanceof ApiError && error.code === 'not-found')) throw error
+      if (!(error instanceof ResponseError && error.code === 'not-found')) throw error
       const absence = await checkAbsence(user, plan)
       if (absence !== 'missing') {
         // No erasure would reach this copy. The user's own words stay, if a restore hid the plan.

@@ -1,7 +1,7 @@
 import { EventId, type UserId } from '#shared/plan/ids.ts'
 import { erasureApi } from '#shared/wire/routes/erasure.ts'
 import { call } from '../../api/call.ts'
-import { ApiError, NetworkError } from '../../api/errors.ts'
+import { ResponseError, NetworkError } from '../../api/errors.ts'
 import { releaseConnections } from '../storage/idb.ts'
 
 const POLL_MS = 10 * 60_000
@@ -37,7 +37,7 @@ export function watchErasures(user: UserId): () => void {
   }
   const check = (): void =>
     void applyErasures(user, onErased).catch((cause: unknown) => {
-      if (!(cause instanceof NetworkError || cause instanceof ApiError)) console.warn('erasures:', cause)
+      if (!(cause instanceof NetworkError || cause instanceof ResponseError)) console.warn('erasures:', cause)
     })
   check()
   const timer = setInterval(check, POLL_MS)

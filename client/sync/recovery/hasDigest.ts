@@ -1,7 +1,7 @@
 /** Not part of the first load, because the first comparison comes seconds later. */
 import { digest as sha256 } from 'lib0/hash/sha256'
 import type * as Y from 'yjs'
-import { digestOf } from '#shared/text/digest.ts'
+import { docDigest } from '#shared/text/digest.ts'
 
 /** Web Crypto is unavailable on plain http. */
 const hash = (content: string): Uint8Array => sha256(new TextEncoder().encode(content))
@@ -9,5 +9,5 @@ const hash = (content: string): Uint8Array => sha256(new TextEncoder().encode(co
 /** The relay digests the view that the user may have. A new writer's copy has blank entries, and so matches neither. */
 export const hasDigest = (doc: Y.Doc, digest: Uint8Array): boolean =>
   (['whole', 'present'] as const).some((view) =>
-    digestOf(doc, hash, view).every((byte, index) => byte === digest[index]),
+    docDigest(doc, hash, view).every((byte, index) => byte === digest[index]),
   )

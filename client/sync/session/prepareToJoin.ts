@@ -1,11 +1,11 @@
 import type { PlanId } from '#shared/plan/ids.ts'
 import { NetworkError } from '../../api/errors.ts'
-import type { Owner } from '../planSession.ts'
+import type { CopyOwner } from '../planSession.ts'
 import { readCreation } from '../storage/deviceIndex.ts'
 import type { Replica } from './replica.ts'
 import { type CreationResult, sendCreation, UNREACHABLE } from './sendCreations.ts'
 
-async function ensureCreated(me: Owner, plan: PlanId, { copy }: Replica): Promise<CreationResult> {
+async function ensureCreated(me: CopyOwner, plan: PlanId, { copy }: Replica): Promise<CreationResult> {
   const creation = await readCreation(me.user.id, plan).catch((cause: unknown) => {
     console.warn('device index:', cause)
     // A plan that was created here has its first update under its own id, pending until the server has it.
@@ -16,7 +16,7 @@ async function ensureCreated(me: Owner, plan: PlanId, { copy }: Replica): Promis
 }
 
 /** Sends a pending creation, and keeps a copy from before a recovery in use if it can. */
-export async function prepareToJoin(me: Owner, plan: PlanId, replica: Replica): Promise<CreationResult> {
+export async function prepareToJoin(me: CopyOwner, plan: PlanId, replica: Replica): Promise<CreationResult> {
   const answer = await ensureCreated(me, plan, replica)
   const { standing } = replica.copy.meta
   if (answer.kind !== 'created' || standing === null || standing.epoch === (me.epoch ?? standing.epoch))

@@ -3,7 +3,7 @@ import * as Y from 'yjs'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { recoveryApi } from '#shared/wire/routes/recovery.ts'
 import { call } from '../../api/call.ts'
-import { ApiError } from '../../api/errors.ts'
+import { ResponseError } from '../../api/errors.ts'
 import type { LocalCopy } from '../storage/localCopy.ts'
 import { contains } from '../yjs/updates.ts'
 
@@ -14,7 +14,7 @@ import { contains } from '../yjs/updates.ts'
 export async function recoveredEpoch(user: UserId, plan: PlanId, copy: LocalCopy): Promise<string | null> {
   const base = await call(recoveryApi.base, { params: { plan }, from: user }).catch((error: unknown) => {
     // The connection reports the same refusal.
-    if (error instanceof ApiError && ['not-found', 'signed-out'].includes(error.code)) return null
+    if (error instanceof ResponseError && ['not-found', 'signed-out'].includes(error.code)) return null
     throw error
   })
   if (base === null) return null

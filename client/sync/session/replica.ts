@@ -24,8 +24,8 @@ import { type MergeReport, joinReports } from '../storage/mergeReport.ts'
 import { planChannelName } from '../storage/names.ts'
 import type { SetAsideReason } from '../storage/setAsideRecord.ts'
 import {
-  isPending,
-  type Meta,
+  isPendingRow,
+  type CopyMeta,
   settledRow,
   SNAPSHOT,
   type UpdateRow,
@@ -166,7 +166,7 @@ export class Replica {
   }
 
   /** Changes what is kept for an offline start. */
-  saveMeta(change: Partial<Meta>): void {
+  saveMeta(change: Partial<CopyMeta>): void {
     const [before, meta] = [this.copy.meta, { ...this.copy.meta, ...change }]
     if (shallowEqual(before.standing, meta.standing) && Boolean(before.gone) === Boolean(meta.gone)) return
     this.copy.meta = meta
@@ -186,7 +186,7 @@ export class Replica {
     if (added.length === 0) return
     this.keep(added, isStored)
     // The relay needs no echo of what it has acknowledged.
-    const origin = added.some(isPending) ? FROM_DEVICE : (this.transport?.origin ?? FROM_DEVICE)
+    const origin = added.some(isPendingRow) ? FROM_DEVICE : (this.transport?.origin ?? FROM_DEVICE)
     this.applyKept(added, origin)
   }
 
@@ -288,7 +288,7 @@ export class Replica {
   }
 
   private keep(rows: readonly UpdateRow[], isStored = false): void {
-    const pending = rows.filter(isPending)
+    const pending = rows.filter(isPendingRow)
     for (const row of rows) this.copy.add(row)
     for (const row of pending) this.acks.note(row)
     if (pending.length > 0) this.isLatestExclusive = pending.length > 1 || pending[0]?.exclusive === true

@@ -3,12 +3,12 @@ import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { BODY, FRONT, SCHEMA_VERSION } from '#shared/text/schema.ts'
 import type { AccessMessage } from '#shared/wire/messages.ts'
 import { diagnoseConnection } from '../../api/diagnoseConnection.ts'
-import { ApiError, StorageError } from '../../api/errors.ts'
+import { ResponseError, StorageError } from '../../api/errors.ts'
 import { createObservable, shallowEqual } from '../../lib/observable.ts'
 import { warnOnLeave } from '../../lib/warnOnLeave.ts'
 import type { PlanFiles } from '../files/planFiles.ts'
 import type { Conflicts } from '../merge/conflicts.ts'
-import type { OpenedPlan, OpenFailure, Owner, PlanSession, SyncState } from '../planSession.ts'
+import type { OpenedPlan, OpenFailure, CopyOwner, PlanSession, SyncState } from '../planSession.ts'
 import { announceKept } from '../record/lostStore.ts'
 import type { HeldJournal, openJournal } from '../record/openJournal.ts'
 import { DivergenceRecovery } from '../recovery/divergenceRecovery.ts'
@@ -34,7 +34,7 @@ type RecordCode = {
 }
 
 /** A readable plan, before the record's code has loaded. */
-export type PlanText = Pick<PlanSession, 'doc' | 'awareness' | 'access' | 'facts'> & {
+export type TextSession = Pick<PlanSession, 'doc' | 'awareness' | 'access' | 'facts'> & {
   /** Opens the files, which the editor needs. Idempotent. */
   openFiles: (Files: typeof PlanFiles) => PlanFiles
   /** Opens the record and the files, which complete the session. Idempotent. */
@@ -46,12 +46,12 @@ type SessionOptions = { Socket?: SocketConstructor | undefined; isHidden?: boole
 
 /** An open plan as its page sees it: the text, the access and the sync state, across replacements of its replica. */
 export class SessionManager implements OpenedPlan {
-  readonly text = createObservable<PlanText | null>(null)
+  readonly text = createObservable<TextSession | null>(null)
   readonly session = createObservable<PlanSession | null>(null)
   readonly failure = createObservable<OpenFailure | null>(null, sameFailure)
   /** Whether closing now would lose nothing: all work is on the disk or on the server. */
   readonly isStored = createObservable(true)
-  private readonly me: Owner
+  private readonly me: CopyOwner
   private readonly plan: PlanId
   private readonly options: SessionOptions
   private readonly machine: SessionMachine
@@ -74,7 +74,7 @@ export class SessionManager implements OpenedPlan {
   private attempted = false
   private persistenceRequested = false
 
-  constructor(me: Owner, plan: PlanId, options: SessionOptions = {}) {
+  constructor(me: CopyOwner, plan: PlanId, options: SessionOptions = {}) {
     this.me = me
     this.plan = plan
     this.options = options
@@ -91,7 +91,7 @@ export class SessionManager implements OpenedPlan {
 
   readonly workWithoutStorage = (): void => this.machine.workWithoutStorage()
 
-  private readonly openFiles: PlanText['openFiles'] = (Files) => {
+  private readonly openFiles: TextSession['openFiles'] = (Files) => {
     if (this.files !== null) return this.files
     this.files = new Files(this.me.user.id, this.plan, this.facts)
     this.files.status.subscribe(this.refresh)
@@ -100,7 +100,7 @@ export class SessionManager implements OpenedPlan {
     return this.files
   }
 
-  readonly openRecord: PlanText['openRecord'] = (code) => {
+  readonly openRecord: TextSession['openRecord'] = (code) => {
     if (this.record !== null || this.machine.state.kind === 'closed') return this.session
     const { plan, facts, access, onRecord } = this
     const held = code.openJournal(this.me, plan, { plan, facts, access, onRecord })
@@ -285,7 +285,7 @@ export class SessionManager implements OpenedPlan {
 
   private setRefused(code: RefusalCode | null): void {
     this.refused = code
-    if (this.shown === null) this.failure.set(code === null ? null : new ApiError(code))
+    if (this.shown === null) this.failure.set(code === null ? null : new ResponseError(code))
     else if (code === 'not-found') liveReplica(this.machine.state)?.saveMeta({ gone: true })
   }
 
@@ -313,7 +313,7 @@ export class SessionManager implements OpenedPlan {
     const why = await diagnoseConnection(this.plan, this.me.user.id)
     if (liveReplica(this.machine.state) === null) return
     if (why === null) this.setRefused(null)
-    else if (why instanceof ApiError) this.setRefused(why.code)
+    else if (why instanceof ResponseError) this.setRefused(why.code)
     else {
       // A stopping server reports a fault. Once it is unreachable, that is no longer a refusal.
       if (this.refused === 'server-fault') this.setRefused(null)

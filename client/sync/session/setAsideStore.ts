@@ -126,14 +126,14 @@ export class SetAsideStore {
 
   /** Applies one set-aside edit as a new local edit. */
   async apply(id: string, key: string, options: ChoiceOptions = {}): Promise<ChoiceResult> {
-    const { applyChoice, isSettled } = await loadEngine()
+    const { applyChoice, isChoiceSettled } = await loadEngine()
     const edits = this.list.get().find((one) => one.id === id)?.edits ?? []
     const edit = edits.find((one) => one.key === key)
     const replica = this.replica()
     if (edit === undefined || replica === null) return 'missing'
     const { doc } = replica
     const outcome = doc.transact(() => applyChoice(doc, edit, 'ours', options), CHOSEN)
-    if (!isSettled(outcome)) return outcome
+    if (!isChoiceSettled(outcome)) return outcome
     const done = edits.some((other) => other !== edit && other.place === edit.place) ? key : edit.place
     // A merge that is still due would write the edit a second time, so the author chooses the rest too.
     if (this.records.some((one) => one.id === id && awaitsMerge(one)))

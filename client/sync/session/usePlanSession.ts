@@ -1,12 +1,12 @@
 import { useMemo, useState, useSyncExternalStore } from 'react'
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { Observable } from '../../lib/observable.ts'
-import type { OpenFailure, Owner } from '../planSession.ts'
+import type { OpenFailure, CopyOwner } from '../planSession.ts'
 import { acquire, release } from './lingering.ts'
-import type { PlanText } from './sessionManager.ts'
+import type { TextSession } from './sessionManager.ts'
 
 export type ShownPlan = {
-  text: PlanText | null
+  text: TextSession | null
   error: OpenFailure | null
   workWithoutStorage?: () => void
 }
@@ -14,7 +14,7 @@ export type ShownPlan = {
 const NOTHING: ShownPlan = { text: null, error: null }
 
 /** Keeps a plan open while it has its one subscriber. */
-function openWhileShown(me: Owner, plan: PlanId): Observable<ShownPlan> {
+function openWhileShown(me: CopyOwner, plan: PlanId): Observable<ShownPlan> {
   let shown = NOTHING
   return {
     get: () => shown,
@@ -37,7 +37,7 @@ function openWhileShown(me: Owner, plan: PlanId): Observable<ShownPlan> {
 }
 
 /** Opens a plan for a component's lifetime. `text` is replaced when work is set aside; `error` explains its absence. */
-export function usePlanSession(me: Owner, plan: PlanId): ShownPlan {
+export function usePlanSession(me: CopyOwner, plan: PlanId): ShownPlan {
   // Another `me` object of the same person does not reopen the plan.
   const user = me.user.id
   const [epoch] = useState(me.epoch)

@@ -4,7 +4,7 @@ import { PlanId, type UserId } from '#shared/plan/ids.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
 import { readBaselineCopy } from '#shared/upgrade/baselines/steps.ts'
 import { KnownMember } from '#shared/wire/api.ts'
-import { Idb, resultOf } from './idb.ts'
+import { Idb, requestResult } from './idb.ts'
 import { baselineStoreName } from './names.ts'
 
 const Stored = z.object({ baseline: z.unknown(), roster: z.array(KnownMember) })
@@ -21,7 +21,7 @@ async function run(
 ): Promise<unknown> {
   const db = new Idb(baselineStoreName(user), (created) => created.createObjectStore(STORE))
   try {
-    return await db.run(mode, STORE, (tx) => resultOf<unknown>(work(tx.objectStore(STORE))))
+    return await db.run(mode, STORE, (tx) => requestResult<unknown>(work(tx.objectStore(STORE))))
   } catch (cause) {
     console.warn('baseline cache:', cause)
     return undefined
@@ -39,7 +39,7 @@ export async function saveBaseline(user: UserId, plan: PlanId, cached: CachedBas
   })
 }
 
-export async function readBaseline(user: UserId, plan: PlanId): Promise<CachedBaseline | null> {
+export async function readCachedBaseline(user: UserId, plan: PlanId): Promise<CachedBaseline | null> {
   const root = PlanId.catch(plan).parse(await run(user, 'readonly', (store) => store.get(`version ${plan}`)))
   const stored = Stored.safeParse(await run(user, 'readonly', (store) => store.get(root))).data
   const copy = readBaselineCopy(stored?.baseline)

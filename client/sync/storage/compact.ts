@@ -1,4 +1,4 @@
-import { deleteDatabase, Idb, resultOf } from './idb.ts'
+import { deleteDatabase, Idb, requestResult } from './idb.ts'
 
 const SCRATCH = ['gongni.scratch.1', 'gongni.scratch.2', 'gongni.scratch.3']
 
@@ -10,7 +10,7 @@ export async function compactStorage(): Promise<void> {
   for (const name of SCRATCH) {
     const db = new Idb(name, (created) => created.createObjectStore('values'))
     await db
-      .run('readwrite', 'values', (tx) => resultOf(tx.objectStore('values').put(0, 0)))
+      .run('readwrite', 'values', (tx) => requestResult(tx.objectStore('values').put(0, 0)))
       .finally(() => db.close())
   }
   for (const name of SCRATCH) await deleteDatabase(name)

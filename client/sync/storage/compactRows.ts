@@ -10,8 +10,8 @@ import { docOf, mergeAll } from '../yjs/updates.ts'
 import type { Idb } from './idb.ts'
 import {
   isLoose,
-  isPending,
-  isSettled,
+  isPendingRow,
+  isSettledRow,
   isSnapshot,
   MAX_LOOSE_ROWS,
   readLooseRows,
@@ -22,7 +22,7 @@ import {
   SNAPSHOT,
   type UpdateRow,
   updatesInOrder,
-  updatesOf,
+  updatesOfRows,
 } from './rows.ts'
 
 /** The acknowledged rows after the snapshot, its tail, may have this share of its size. */
@@ -46,7 +46,7 @@ export async function acknowledgeRows(tx: IDBTransaction, keys: ReadonlySet<stri
   const acknowledged = inRange.filter((row) => row.pending && keys.has(row.key))
   if (acknowledged.length === 0) return []
   // Under a new key, since another tab may yet write one of the old rows.
-  const merged = settledRow(mergeAll(updatesOf(acknowledged)))
+  const merged = settledRow(mergeAll(updatesOfRows(acknowledged)))
   if (acknowledged.length < inRange.length) return [replaceRows(tx, acknowledged, merged)]
   tx.objectStore('rows').delete(range)
   return [replaceRows(tx, [], merged)]
@@ -54,11 +54,11 @@ export async function acknowledgeRows(tx: IDBTransaction, keys: ReadonlySet<stri
 
 /** Merges a long backlog into one pending row, and returns the rows that are left. */
 export function mergePendingRows(tx: IDBTransaction, rows: UpdateRow[]): UpdateRow[] {
-  const pending = rows.filter(isPending)
+  const pending = rows.filter(isPendingRow)
   if (pending.length <= MAX_LOOSE_ROWS) return rows
   const places = [...new Set(pending.flatMap((row) => row.places))]
-  const merged = { key: newId(), update: mergeAll(updatesOf(pending)), pending: true, places }
-  return [...rows.filter(isSettled), replaceRows(tx, pending, merged)]
+  const merged = { key: newId(), update: mergeAll(updatesOfRows(pending)), pending: true, places }
+  return [...rows.filter(isSettledRow), replaceRows(tx, pending, merged)]
 }
 
 /**
@@ -78,7 +78,7 @@ function collect(settled: readonly UpdateRow[]): Uint8Array {
 }
 
 /** Decides when to compact from the rows that this tab has seen, so that deciding reads nothing. */
-export class Compactor {
+export class LocalCompactor {
   private looseRows = 0
   private snapshotBytes = 0
   private tailBytes = 0
@@ -86,7 +86,7 @@ export class Compactor {
 
   /** Counts rows that were loaded or written. */
   count(rows: readonly UpdateRow[]): void {
-    for (const row of rows.filter(isSettled)) {
+    for (const row of rows.filter(isSettledRow)) {
       if (isLoose(row)) this.looseRows += 1
       if (isSnapshot(row) && this.snapshotBytes === 0) this.snapshotBytes = row.update.length
       else this.tailBytes += row.update.length
@@ -116,7 +116,7 @@ export class Compactor {
   }
 
   private async writeSnapshot(tx: IDBTransaction): Promise<void> {
-    const settled = (await readRows(tx)).filter(isSettled)
+    const settled = (await readRows(tx)).filter(isSettledRow)
     this.recount(settled)
     // Another tab has just done it.
     if (this.tailFill() < 1 / 2) return
@@ -126,6 +126,6 @@ export class Compactor {
 }
 
 async function writeSegment(tx: IDBTransaction): Promise<void> {
-  const loose = (await readLooseRows(tx)).filter(isSettled)
+  const loose = (await readLooseRows(tx)).filter(isSettledRow)
   if (loose.length > 1) replaceRows(tx, loose, segmentOf(loose))
 }

@@ -6,10 +6,10 @@ import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { mayCreatePlan } from '#shared/record/permissions.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import { Account, Me, type PlanRow } from '#shared/wire/api.ts'
-import { Idb, resultOf } from './idb.ts'
+import { Idb, requestResult } from './idb.ts'
 import { deviceName, indexName } from './names.ts'
 
-export type Person = {
+export type DeviceUser = {
   user: UserId
   name: string
   /** Their committee, after a deliberate sign-out. */
@@ -72,7 +72,7 @@ const accountsIn = (me: Me | undefined): Account[] =>
   me === undefined ? [] : [Account.parse(me), ...(me.others ?? [])]
 
 const readStranded = async (current: IDBObjectStore): Promise<Account[]> =>
-  Account.array().safeParse(await resultOf<unknown>(current.get('stranded'))).data ?? []
+  Account.array().safeParse(await requestResult<unknown>(current.get('stranded'))).data ?? []
 
 /** Whether this is not the server, or not the history of its data, that signed the user in. */
 export const isOtherServer = (me: Me, server: Pick<Me, 'epoch' | 'installation'>): boolean =>
@@ -90,12 +90,12 @@ export const saveMe = (me: Me): Promise<void> =>
   unlessBroken(
     device.run('readwrite', ['people', 'current'], async (tx) => {
       const current = tx.objectStore('current')
-      const before = Me.safeParse(await resultOf<unknown>(current.get('me'))).data
+      const before = Me.safeParse(await requestResult<unknown>(current.get('me'))).data
       const left = before !== undefined && isOtherServer(before, me) ? accountsIn(before) : []
       const stranded = new Map([...(await readStranded(current)), ...left].map((one) => [one.user.id, one]))
       for (const { user } of accountsIn(me)) stranded.delete(user.id)
       current.put([...stranded.values()], 'stranded')
-      const person: Person = { user: me.user.id, name: me.user.name }
+      const person: DeviceUser = { user: me.user.id, name: me.user.name }
       tx.objectStore('people').put(person)
       current.put(me, 'me')
       current.delete('ended')
@@ -107,7 +107,7 @@ export const saveMe = (me: Me): Promise<void> =>
 export const savedMe = (): Promise<Me | null> =>
   unlessBroken(
     device.run('readonly', 'current', async (tx) => {
-      const me = Me.safeParse(await resultOf<unknown>(tx.objectStore('current').get('me')))
+      const me = Me.safeParse(await requestResult<unknown>(tx.objectStore('current').get('me')))
       return me.success ? me.data : null
     }),
     null,
@@ -117,7 +117,7 @@ export const savedMe = (): Promise<Me | null> =>
 export const clearMe = (epoch?: string): Promise<void> =>
   unlessBroken(
     device.run('readwrite', ['people', 'current'], async (tx) => {
-      const me = Me.safeParse(await resultOf<unknown>(tx.objectStore('current').get('me'))).data
+      const me = Me.safeParse(await requestResult<unknown>(tx.objectStore('current').get('me'))).data
       const stranded = await readStranded(tx.objectStore('current'))
       // The accounts of a server that was replaced keep everything.
       const saved = me === undefined || (epoch ?? me.epoch) !== me.epoch ? [] : accountsIn(me)
@@ -130,7 +130,7 @@ export const clearMe = (epoch?: string): Promise<void> =>
           name: user.name,
           signedOutOf: committee.id,
           savedIn: savedIn.get(user.id),
-        } satisfies Person)
+        } satisfies DeviceUser)
       tx.objectStore('current').clear()
     }),
     undefined,
@@ -141,7 +141,7 @@ export const endSession = (): Promise<void> =>
   unlessBroken(
     device.run('readwrite', 'current', async (tx) => {
       const current = tx.objectStore('current')
-      const me = Me.safeParse(await resultOf<unknown>(current.get('me')))
+      const me = Me.safeParse(await requestResult<unknown>(current.get('me')))
       current.delete('me')
       if (me.success) current.put({ user: me.data.user.id, name: me.data.user.name }, 'ended')
     }),
@@ -149,21 +149,22 @@ export const endSession = (): Promise<void> =>
   )
 
 /** The user whose session the server ended, if nobody has signed in since. */
-export const expiredUser = (): Promise<Person | null> =>
+export const expiredUser = (): Promise<DeviceUser | null> =>
   unlessBroken(
     device.run(
       'readonly',
       'current',
       async (tx) =>
-        (await resultOf(tx.objectStore('current').get('ended') as IDBRequest<Person | undefined>)) ?? null,
+        (await requestResult(tx.objectStore('current').get('ended') as IDBRequest<DeviceUser | undefined>)) ??
+        null,
     ),
     null,
   )
 
-export const deviceUsers = (): Promise<Person[]> =>
+export const deviceUsers = (): Promise<DeviceUser[]> =>
   unlessBroken(
     device.run('readonly', 'people', (tx) =>
-      resultOf(tx.objectStore('people').getAll() as IDBRequest<Person[]>),
+      requestResult(tx.objectStore('people').getAll() as IDBRequest<DeviceUser[]>),
     ),
     [],
   )
@@ -172,7 +173,7 @@ export const saveKnownPlan = (user: UserId, plan: KnownPlan): Promise<void> =>
   unlessBroken(
     indexOf(user).run('readwrite', 'plans', async (tx) => {
       const plans = tx.objectStore('plans')
-      const known = await resultOf(plans.get(plan.plan) as IDBRequest<KnownPlan | undefined>)
+      const known = await requestResult(plans.get(plan.plan) as IDBRequest<KnownPlan | undefined>)
       plans.put({ ...known, ...plan })
     }),
     undefined,
@@ -181,7 +182,7 @@ export const saveKnownPlan = (user: UserId, plan: KnownPlan): Promise<void> =>
 export const knownPlans = (user: UserId): Promise<KnownPlan[]> =>
   unlessBroken(
     indexOf(user).run('readonly', 'plans', (tx) =>
-      resultOf(tx.objectStore('plans').getAll() as IDBRequest<KnownPlan[]>),
+      requestResult(tx.objectStore('plans').getAll() as IDBRequest<KnownPlan[]>),
     ),
     [],
   )
@@ -198,7 +199,7 @@ export const deleteKnownPlan = (user: UserId, plan: PlanId): Promise<void> =>
 export const saveCreation = (user: UserId, creation: Creation): Promise<void> =>
   indexOf(user).run('readwrite', 'created', async (tx) => {
     const created = tx.objectStore('created')
-    if ((await resultOf<unknown>(created.get(creation.plan))) === undefined) created.put(creation)
+    if ((await requestResult<unknown>(created.get(creation.plan))) === undefined) created.put(creation)
   })
 
 /** Rejects if the store fails. */
@@ -207,7 +208,7 @@ export const readCreation = (user: UserId, plan: PlanId): Promise<Creation | nul
     'readonly',
     'created',
     async (tx) =>
-      (await resultOf(tx.objectStore('created').get(plan) as IDBRequest<Creation | undefined>)) ?? null,
+      (await requestResult(tx.objectStore('created').get(plan) as IDBRequest<Creation | undefined>)) ?? null,
   )
 
 export const creationOf = (user: UserId, plan: PlanId): Promise<Creation | null> =>
@@ -216,7 +217,7 @@ export const creationOf = (user: UserId, plan: PlanId): Promise<Creation | null>
 export const pendingCreations = (user: UserId): Promise<Creation[]> =>
   unlessBroken(
     indexOf(user).run('readonly', 'created', (tx) =>
-      resultOf(tx.objectStore('created').getAll() as IDBRequest<Creation[]>),
+      requestResult(tx.objectStore('created').getAll() as IDBRequest<Creation[]>),
     ),
     [],
   )
@@ -230,7 +231,7 @@ export const settleCreation = (user: UserId, plan: PlanId, refused: RefusalCode 
         created.delete(plan)
         return
       }
-      const creation = await resultOf(created.get(plan) as IDBRequest<Creation | undefined>)
+      const creation = await requestResult(created.get(plan) as IDBRequest<Creation | undefined>)
       if (creation !== undefined) created.put({ ...creation, refused })
     }),
     undefined,

@@ -1,7 +1,7 @@
 /** What a recovery needs besides texts and records: the member list, and each plan's origin and seal. */
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { HeldFacts, HeldMembers } from '#shared/wire/recoveryFile.ts'
-import { Idb, resultOf } from './idb.ts'
+import { Idb, requestResult } from './idb.ts'
 import { factStoreName } from './names.ts'
 
 const STORE = 'facts'
@@ -15,7 +15,7 @@ async function run<T>(
   work: (store: IDBObjectStore) => IDBRequest<T>,
 ): Promise<T> {
   const db = new Idb(factStoreName(user), (created) => created.createObjectStore(STORE))
-  return db.run(mode, STORE, (tx) => resultOf(work(tx.objectStore(STORE)))).finally(() => db.close())
+  return db.run(mode, STORE, (tx) => requestResult(work(tx.objectStore(STORE)))).finally(() => db.close())
 }
 
 export const readMembers = (user: UserId): Promise<HeldMembers | undefined> =>

@@ -11,7 +11,7 @@ export type Durability = 'strict' | 'relaxed'
 export type Upgrade = (db: IDBDatabase) => void
 
 /** The result of one request inside a transaction. */
-export const resultOf = <T>(request: IDBRequest<T>): Promise<T> =>
+export const requestResult = <T>(request: IDBRequest<T>): Promise<T> =>
   new Promise((resolve, reject) => {
     request.addEventListener('success', () => resolve(request.result))
     request.addEventListener('error', () => reject(asError(request.error)))

@@ -1,18 +1,18 @@
 import { type MergeReport, NO_REPORT } from './mergeReport.ts'
-import { isLoose, isSettled, MAX_LOOSE_ROWS, type Meta, segmentOf, type UpdateRow } from './rows.ts'
+import { isLoose, isSettledRow, MAX_LOOSE_ROWS, type CopyMeta, segmentOf, type UpdateRow } from './rows.ts'
 
 /**
  * One generation of a plan's text, in memory. Its rows add up to the replica's document, and its acknowledged rows are
  * the base of a merge, so neither merging nor setting aside depends on a store that may have failed.
  */
 export class LocalCopy {
-  meta: Meta
+  meta: CopyMeta
   report: MergeReport
   private readonly byKey = new Map<string, UpdateRow>()
   /** The acknowledged rows that are not yet part of a segment. */
   private readonly loose: UpdateRow[] = []
 
-  constructor(meta: Meta, rows: readonly UpdateRow[] = [], report = NO_REPORT) {
+  constructor(meta: CopyMeta, rows: readonly UpdateRow[] = [], report = NO_REPORT) {
     this.meta = meta
     this.report = report
     for (const row of rows) this.add(row)
@@ -33,7 +33,7 @@ export class LocalCopy {
 
   add(row: UpdateRow): void {
     this.byKey.set(row.key, row)
-    if (isSettled(row) && isLoose(row)) this.addLoose(row)
+    if (isSettledRow(row) && isLoose(row)) this.addLoose(row)
   }
 
   /** Changes the rows in place, so that one which is still waiting for the disk is written as acknowledged. */

@@ -9,16 +9,16 @@
  */
 import { PAUSES } from '../../lib/pauses.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
-import { acknowledgeRows, Compactor, mergePendingRows } from './compactRows.ts'
+import { acknowledgeRows, LocalCompactor, mergePendingRows } from './compactRows.ts'
 import { commitEarly, type Idb, isEarlyCommitSafe } from './idb.ts'
 import { LocalCopy } from './localCopy.ts'
-import { type MergeReport, readReport, writeReport } from './mergeReport.ts'
+import { type MergeReport, readReport, writeMergeReport } from './mergeReport.ts'
 import type { SetAsideRecord } from './setAsideRecord.ts'
 import {
   ALL_STORES,
-  isPending,
-  isSettled,
-  type Meta,
+  isPendingRow,
+  isSettledRow,
+  type CopyMeta,
   readLooseRows,
   readSetAside,
   readRows,
@@ -50,7 +50,7 @@ export class LocalStore {
   readonly copy: LocalCopy
   private readonly events: StoreEvents
   private readonly queue: WriteQueue
-  private readonly compactor = new Compactor()
+  private readonly compactor = new LocalCompactor()
   private readonly stopWatching: () => void
   private storedEpoch: string | undefined
   private storedReport: MergeReport
@@ -199,7 +199,7 @@ export class LocalStore {
   }
 
   /** Whether the database holds this copy. One that has never connected takes the epoch of the stored rows. */
-  private isOwn({ generation, standing }: Meta): boolean {
+  private isOwn({ generation, standing }: CopyMeta): boolean {
     const { copy } = this
     if (generation !== copy.meta.generation) return false
     if (copy.epoch === undefined) copy.meta = { ...copy.meta, standing }
@@ -208,7 +208,7 @@ export class LocalStore {
   }
 
   private async write(batch: readonly UpdateRow[]): Promise<void> {
-    const settled = batch.filter(isSettled)
+    const settled = batch.filter(isSettledRow)
     // A colleague's update can depend on ours, and the acknowledged rows must be a whole text.
     if (settled.length > 0) this.writeAcks()
     if (this.needsWriteAll() || batch.length === 0 || !(await this.putRows(batch))) await this.writeAll()
@@ -218,12 +218,12 @@ export class LocalStore {
   /** The quick way, which commits before it has read anything. False if the rows turn out not to count. */
   private async putRows(batch: readonly UpdateRow[], isLeaving = false): Promise<boolean> {
     const { generation } = this.copy.meta
-    const write = async (tx: IDBTransaction): Promise<Meta | undefined> => {
+    const write = async (tx: IDBTransaction): Promise<CopyMeta | undefined> => {
       for (const row of batch) tx.objectStore('rows').put({ ...row, generation })
       const [meta] = await Promise.all([readStoredMeta(tx), commitEarly(tx, isLeaving)])
       return meta
     }
-    const meta = await this.db.run('readwrite', ROWS, write, batch.some(isPending) ? 'strict' : 'relaxed')
+    const meta = await this.db.run('readwrite', ROWS, write, batch.some(isPendingRow) ? 'strict' : 'relaxed')
     return meta !== undefined && this.isOwn(meta)
   }
 
@@ -239,7 +239,7 @@ export class LocalStore {
       for (const row of isCleared ? this.copy.rows() : this.queue.unstored()) tx.objectStore('rows').put(row)
       for (const record of isCleared ? this.events.aside() : []) tx.objectStore('aside').put(record)
       if (isCleared || this.needsWriteAll()) writeMeta(tx, meta)
-      if (isCleared || report !== this.storedReport) writeReport(tx, report)
+      if (isCleared || report !== this.storedReport) writeMergeReport(tx, report)
       this.compactor.count(await acknowledgeRows(tx, acks))
       return { revision, epoch, report, acks }
     })

@@ -1,6 +1,6 @@
 import type { EventId } from '#shared/plan/ids.ts'
 import type { ProposedEvent } from '#shared/record/events.ts'
-import { resultOf } from './idb.ts'
+import { requestResult } from './idb.ts'
 
 /** The conflicts that a merge opened. `merged` is above 0 if it applied any of this person's edits. */
 export type MergeSummary = { merged: number; conflicts: readonly EventId[] }
@@ -19,9 +19,9 @@ const KEY = 'merge-report.1'
 export const NO_REPORT: MergeReport = { summary: null, events: [] }
 
 export const readReport = async (tx: IDBTransaction): Promise<MergeReport> =>
-  (await resultOf(tx.objectStore('meta').get(KEY) as IDBRequest<MergeReport | undefined>)) ?? NO_REPORT
+  (await requestResult(tx.objectStore('meta').get(KEY) as IDBRequest<MergeReport | undefined>)) ?? NO_REPORT
 
-export function writeReport(tx: IDBTransaction, report: MergeReport): void {
+export function writeMergeReport(tx: IDBTransaction, report: MergeReport): void {
   tx.objectStore('meta').put(report, KEY)
 }
 

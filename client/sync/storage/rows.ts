@@ -1,6 +1,6 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { AccessMessage } from '#shared/wire/messages.ts'
-import { Idb, resultOf } from './idb.ts'
+import { Idb, requestResult } from './idb.ts'
 import { mergeAll } from '../yjs/updates.ts'
 import { planStoreName } from './names.ts'
 import type { SetAsideRecord } from './setAsideRecord.ts'
@@ -24,7 +24,7 @@ export type UpdateRow = {
   generation?: number
 }
 
-export type Meta = {
+export type CopyMeta = {
   /** Identifies the stored copy. It changes whenever the copy is set aside or replaced. */
   generation: number
   standing: AccessMessage | null
@@ -32,7 +32,7 @@ export type Meta = {
   gone?: boolean
 }
 
-const INITIAL_META: Meta = { generation: 1, standing: null }
+const INITIAL_META: CopyMeta = { generation: 1, standing: null }
 
 export const openPlanDatabase = (user: UserId, plan: PlanId): Idb =>
   new Idb(planStoreName(user, plan), (db) => {
@@ -46,13 +46,13 @@ export const ROWS = ['rows', 'meta']
 export const ALL_STORES = [...ROWS, 'aside']
 
 /** Undefined in a database that no session has loaded since it was created, or since the browser cleared it. */
-export const readStoredMeta = (tx: IDBTransaction): Promise<Meta | undefined> =>
-  resultOf(tx.objectStore('meta').get('meta') as IDBRequest<Meta | undefined>)
+export const readStoredMeta = (tx: IDBTransaction): Promise<CopyMeta | undefined> =>
+  requestResult(tx.objectStore('meta').get('meta') as IDBRequest<CopyMeta | undefined>)
 
-export const readMeta = async (tx: IDBTransaction): Promise<Meta> =>
+export const readMeta = async (tx: IDBTransaction): Promise<CopyMeta> =>
   (await readStoredMeta(tx)) ?? INITIAL_META
 
-export function writeMeta(tx: IDBTransaction, meta: Meta): void {
+export function writeMeta(tx: IDBTransaction, meta: CopyMeta): void {
   tx.objectStore('meta').put(meta, 'meta')
 }
 
@@ -60,7 +60,7 @@ export function writeMeta(tx: IDBTransaction, meta: Meta): void {
 export async function readRows(tx: IDBTransaction, keys?: IDBKeyRange): Promise<UpdateRow[]> {
   const [meta, rows] = await Promise.all([
     readStoredMeta(tx),
-    resultOf(tx.objectStore('rows').getAll(keys) as IDBRequest<UpdateRow[]>),
+    requestResult(tx.objectStore('rows').getAll(keys) as IDBRequest<UpdateRow[]>),
   ])
   return rows.filter(({ generation }) => generation === undefined || generation === meta?.generation)
 }
@@ -70,11 +70,11 @@ export const readLooseRows = (tx: IDBTransaction): Promise<UpdateRow[]> =>
   readRows(tx, IDBKeyRange.upperBound(SEGMENT, true))
 
 export const readSetAside = (tx: IDBTransaction): Promise<SetAsideRecord[]> =>
-  resultOf(tx.objectStore('aside').getAll() as IDBRequest<SetAsideRecord[]>)
+  requestResult(tx.objectStore('aside').getAll() as IDBRequest<SetAsideRecord[]>)
 
-export const isPending = (row: UpdateRow): boolean => row.pending
-export const isSettled = (row: UpdateRow): boolean => !row.pending
-export const updatesOf = (rows: readonly UpdateRow[]): Uint8Array[] => rows.map((row) => row.update)
+export const isPendingRow = (row: UpdateRow): boolean => row.pending
+export const isSettledRow = (row: UpdateRow): boolean => !row.pending
+export const updatesOfRows = (rows: readonly UpdateRow[]): Uint8Array[] => rows.map((row) => row.update)
 
 /** More loose rows than this are merged into a segment. */
 export const MAX_LOOSE_ROWS = 300
@@ -95,7 +95,7 @@ export const settledRow = (update: Uint8Array, prefix = ''): UpdateRow => ({
 
 /** Merges acknowledged rows into one. The time in its key sorts segments by age. */
 export const segmentOf = (rows: readonly UpdateRow[]): UpdateRow =>
-  settledRow(mergeAll(updatesOf(rows)), SEGMENT + Date.now())
+  settledRow(mergeAll(updatesOfRows(rows)), SEGMENT + Date.now())
 
 export const isLoose = ({ key }: UpdateRow): boolean => key < SEGMENT
 
@@ -104,7 +104,7 @@ export const isLoose = ({ key }: UpdateRow): boolean => key < SEGMENT
  * gives the same text, but this one is the fastest.
  */
 export const updatesInOrder = (rows: readonly UpdateRow[]): Uint8Array[] => [
-  ...updatesOf(rows.filter(isSnapshot)),
-  ...updatesOf(rows.filter((row) => !isLoose(row) && !isSnapshot(row))),
-  mergeAll(updatesOf(rows.filter(isLoose))),
+  ...updatesOfRows(rows.filter(isSnapshot)),
+  ...updatesOfRows(rows.filter((row) => !isLoose(row) && !isSnapshot(row))),
+  mergeAll(updatesOfRows(rows.filter(isLoose))),
 ]

@@ -8,18 +8,18 @@ import { newId } from '../../lib/newId.ts'
 import { contains, docOf, mergeAll } from '../yjs/updates.ts'
 import type { Idb } from './idb.ts'
 import { LocalCopy } from './localCopy.ts'
-import { writeReport } from './mergeReport.ts'
+import { writeMergeReport } from './mergeReport.ts'
 import { isReset, type SetAsideRecord, type SetAsideReason } from './setAsideRecord.ts'
 import {
   ALL_STORES,
-  isPending,
-  isSettled,
+  isPendingRow,
+  isSettledRow,
   readSetAside,
   readRows,
   readStoredMeta,
   settledRow,
   type UpdateRow,
-  updatesOf,
+  updatesOfRows,
   writeMeta,
 } from './rows.ts'
 
@@ -29,19 +29,19 @@ export type Stopped = { copy: LocalCopy; doc: Y.Doc }
 /** `record` is null if there was nothing to keep. `next` is what remains of the copy, as its next generation. */
 type SetAside = { record: SetAsideRecord | null; next: LocalCopy }
 
-const stateOf = (rows: readonly UpdateRow[]): Uint8Array => mergeAll(updatesOf(rows))
+const stateOf = (rows: readonly UpdateRow[]): Uint8Array => mergeAll(updatesOfRows(rows))
 
 /** The acknowledged rows are no text if they build on an edit whose acknowledgement never reached the store. */
 const hasWholeBase = (rows: readonly UpdateRow[]): boolean =>
-  !hasPendingUpdates(docOf(stateOf(rows.filter(isSettled))))
+  !hasPendingUpdates(docOf(stateOf(rows.filter(isSettledRow))))
 
 /**
  * The relay's answers carry all its deletions. If it took a replacement of 3 by 4 and its acknowledgement was lost, the
  * acknowledged rows thus have neither digit.
  */
 function mayHoldHalfAnEdit(rows: readonly UpdateRow[]): boolean {
-  const { ds: deleted } = Y.decodeUpdate(stateOf(rows.filter(isSettled)))
-  const { structs, ds } = Y.decodeUpdate(stateOf(rows.filter(isPending)))
+  const { ds: deleted } = Y.decodeUpdate(stateOf(rows.filter(isSettledRow)))
+  const { structs, ds } = Y.decodeUpdate(stateOf(rows.filter(isPendingRow)))
   const isDeleted = (client: number, clock: number): boolean =>
     Y.isDeleted(deleted, Y.createID(client, clock))
   return (
@@ -51,7 +51,7 @@ function mayHoldHalfAnEdit(rows: readonly UpdateRow[]): boolean {
 }
 
 function recordOf(reason: SetAsideReason, rows: readonly UpdateRow[], doc: Y.Doc): SetAsideRecord {
-  const [settled, keys] = [rows.filter(isSettled), rows.filter(isPending).map(({ key }) => key)]
+  const [settled, keys] = [rows.filter(isSettledRow), rows.filter(isPendingRow).map(({ key }) => key)]
   const hasBase = !isReset(reason) || (reason === 'restored' && keys.length > 0 && settled.length > 0)
   // The rows still have text that the document has dropped as deleted. The search for a common ancestor needs it.
   const mine = docOf(stateOf(rows), { gc: false })
@@ -67,8 +67,9 @@ export function setAsideInMemory(
   stored: readonly UpdateRow[] = [],
 ): SetAside {
   const rows = [...copy.rows(), ...stored.filter(({ key }) => !copy.has(key))]
-  const moved = isReset(reason) ? rows : rows.filter(isPending)
-  const kept = isReset(reason) || !hasWholeBase(rows) || mayHoldHalfAnEdit(rows) ? [] : rows.filter(isSettled)
+  const moved = isReset(reason) ? rows : rows.filter(isPendingRow)
+  const kept =
+    isReset(reason) || !hasWholeBase(rows) || mayHoldHalfAnEdit(rows) ? [] : rows.filter(isSettledRow)
   const meta = { generation: copy.meta.generation + 1, standing: isReset(reason) ? null : copy.meta.standing }
   return {
     record: moved.length === 0 ? null : recordOf(reason, rows, doc),
@@ -87,7 +88,7 @@ function recordOfRest(
 ): SetAsideRecord | null {
   // Acknowledged edits count too, if a restore may have undone them and this tab could not store them.
   if (epoch !== copy.epoch || isReset(reason)) {
-    const state = Y.snapshot(docOf(mergeAll([...updatesOf(rows), ...held.map(({ mine }) => mine)])))
+    const state = Y.snapshot(docOf(mergeAll([...updatesOfRows(rows), ...held.map(({ mine }) => mine)])))
     if (copy.rows().some(({ pending, update }) => !pending && !contains(state, update)))
       return { ...recordOf(reason, copy.rows(), doc), base: null }
   }
@@ -97,7 +98,7 @@ function recordOfRest(
   const isKept = ({ key, pending, update }: UpdateRow): boolean =>
     keys.has(key) || (pending && contains(text, update))
   const rest = copy.rows().map((row) => (isKept(row) ? { ...row, pending: false } : row))
-  return rest.some(isPending) ? recordOf(isReset(reason) ? 'conflict' : reason, rest, doc) : null
+  return rest.some(isPendingRow) ? recordOf(isReset(reason) ? 'conflict' : reason, rest, doc) : null
 }
 
 /**
@@ -124,6 +125,6 @@ export const setAside = (db: Idb, stopped: Stopped, reason: SetAsideReason): Pro
     tx.objectStore('rows').clear()
     for (const row of next.rows()) tx.objectStore('rows').put(row)
     writeMeta(tx, { ...next.meta, standing: isReset(reason) ? null : (next.meta.standing ?? standing) })
-    if (next.report.events.length > 0) writeReport(tx, next.report)
+    if (next.report.events.length > 0) writeMergeReport(tx, next.report)
     return records
   })

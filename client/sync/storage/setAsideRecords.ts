@@ -1,5 +1,5 @@
 /** Changes to the stored records of set-aside work. */
-import { type Idb, resultOf } from './idb.ts'
+import { type Idb, requestResult } from './idb.ts'
 import type { SetAsideRecord } from './setAsideRecord.ts'
 
 /** Changes a record, and returns it as it was. */
@@ -10,7 +10,7 @@ export const updateSetAside = (
 ): Promise<SetAsideRecord | undefined> =>
   db.run('readwrite', 'aside', async (tx) => {
     const aside = tx.objectStore('aside')
-    const record = await resultOf(aside.get(id) as IDBRequest<SetAsideRecord | undefined>)
+    const record = await requestResult(aside.get(id) as IDBRequest<SetAsideRecord | undefined>)
     if (record !== undefined) aside.put({ ...record, ...change(record) })
     return record
   })

@@ -1,4 +1,4 @@
-import { isPending, type UpdateRow } from './rows.ts'
+import { isPendingRow, type UpdateRow } from './rows.ts'
 
 /** `stored`: no unsent edit is only in memory. `broken`: the last write failed or is overdue. */
 export type StoreState = { stored: boolean; broken: boolean }
@@ -29,7 +29,7 @@ export class WriteQueue {
   }
 
   get state(): StoreState {
-    return { stored: !this.unstored().some(isPending), broken: this.isBroken }
+    return { stored: !this.unstored().some(isPendingRow), broken: this.isBroken }
   }
 
   /** Schedules a write, even without rows. */

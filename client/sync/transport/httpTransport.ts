@@ -11,7 +11,7 @@ import { writeExchange } from '#shared/wire/exchange.ts'
 import { basisFrame, digestRequestFrame, SUBPROTOCOL, SYNC, syncFrame } from '#shared/wire/messages.ts'
 import { textApi } from '#shared/wire/routes/text.ts'
 import { callBinary } from '../../api/call.ts'
-import { ApiError, NetworkError } from '../../api/errors.ts'
+import { ResponseError, NetworkError } from '../../api/errors.ts'
 import { backoff } from '../../lib/backoff.ts'
 import { isOnline } from '../../lib/online.ts'
 import { type ExchangeResponse, parseExchangeResponse } from './exchangeResponse.ts'
@@ -136,7 +136,7 @@ export class HttpTransport {
     } catch (error) {
       this.stop()
       if (this.closed) return
-      if (error instanceof ApiError || error instanceof NetworkError) events.unreachable()
+      if (error instanceof ResponseError || error instanceof NetworkError) events.unreachable()
       else console.error('exchange:', error)
     } finally {
       this.busy = false

@@ -13,7 +13,14 @@ import { newId } from '../../lib/newId.ts'
 import type { LocalCopy } from '../storage/localCopy.ts'
 import type { MergeReport } from '../storage/mergeReport.ts'
 import type { SetAsideReason } from '../storage/setAsideRecord.ts'
-import { isPending, isSettled, type Meta, settledRow, type UpdateRow, updatesOf } from '../storage/rows.ts'
+import {
+  isPendingRow,
+  isSettledRow,
+  type CopyMeta,
+  settledRow,
+  type UpdateRow,
+  updatesOfRows,
+} from '../storage/rows.ts'
 import { contains, mergeAll } from '../yjs/updates.ts'
 
 /** How long a claim waits for those of other tabs. Messages between tabs take a few milliseconds. */
@@ -61,7 +68,7 @@ export class TabChannel {
     this.copy = copy
     this.events = events
     this.channel = new BroadcastChannel(name)
-    this.channel.addEventListener('message', ({ data }: MessageEvent<Message & { meta: Meta }>) =>
+    this.channel.addEventListener('message', ({ data }: MessageEvent<Message & { meta: CopyMeta }>) =>
       this.receive(data, data.meta),
     )
     this.hello(false)
@@ -97,11 +104,11 @@ export class TabChannel {
   }
 
   private hello(isReply: boolean): void {
-    const pending = this.copy.rows().filter(isPending)
+    const pending = this.copy.rows().filter(isPendingRow)
     this.post({ kind: 'hello', vector: Y.encodeStateVector(this.doc), pending, isReply })
   }
 
-  private receive(message: Message, { generation, standing }: Meta): void {
+  private receive(message: Message, { generation, standing }: CopyMeta): void {
     const { copy } = this
     const isSameEpoch = standing === null || standing.epoch === (copy.epoch ?? standing.epoch)
     if (generation !== copy.meta.generation || !isSameEpoch) {
@@ -136,7 +143,7 @@ export class TabChannel {
   private answer({ vector, pending }: Hello): void {
     const { report } = this.copy
     const all = this.copy.rows()
-    const settled = mergeAll(updatesOf(all.filter(isSettled)))
+    const settled = mergeAll(updatesOfRows(all.filter(isSettledRow)))
     // The acks go first: the other tab's acknowledged rows are a whole text only with those that it loaded as pending.
     if (pending.length > 0) {
       const state = Y.createSnapshot(
@@ -146,7 +153,7 @@ export class TabChannel {
       const keys = pending.filter(({ update }) => contains(state, update)).map(({ key }) => key)
       if (keys.length > 0) this.post({ kind: 'acknowledged', keys })
     }
-    const rows = [settledRow(Y.diffUpdate(settled, vector)), ...all.filter(isPending)]
+    const rows = [settledRow(Y.diffUpdate(settled, vector)), ...all.filter(isPendingRow)]
     this.post(report.events.length > 0 ? { kind: 'rows', rows, report } : { kind: 'rows', rows })
   }
 }

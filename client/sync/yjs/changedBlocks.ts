@@ -8,7 +8,7 @@ import * as Y from 'yjs'
 export function changedBlockIds(transaction: Y.Transaction): string[] {
   const places = new Set<string>()
   for (const type of transaction.changed.keys()) {
-    const block = blockOf(type)
+    const block = enclosingBlock(type)
     if (block !== null) places.add(block.id)
     else if (type instanceof Y.XmlFragment)
       for (const id of childrenChanged(type, transaction)) places.add(id)
@@ -32,7 +32,7 @@ export function changesStructure(transaction: Y.Transaction): boolean {
 type AnyType = Y.Transaction['changed'] extends Map<infer T, unknown> ? T : never
 
 /** The block that contains a type, or null. */
-export function blockOf(type: AnyType): { element: Y.XmlElement; id: string } | null {
+export function enclosingBlock(type: AnyType): { element: Y.XmlElement; id: string } | null {
   for (let at: AnyType | null = type; at !== null; at = at.parent) {
     if (at instanceof Y.XmlElement) {
       const id = idOf(at)

@@ -1,17 +1,17 @@
 /** Reads Yjs's private struct store (docs/develop/yjs-internals.md). */
 import * as Y from 'yjs'
-import { blockOf } from './changedBlocks.ts'
+import { enclosingBlock } from './changedBlocks.ts'
 
 /** `blocks` has the ids of the enclosing elements, such as a paragraph and its cell; null stands for `front`. */
-export type Written = { client: number; blocks: (string | null)[]; text: string | null }
+export type WrittenStruct = { client: number; blocks: (string | null)[]; text: string | null }
 
-function enclosingIds(type: Parameters<typeof blockOf>[0] | null): string[] {
-  const block = type && blockOf(type)
+function enclosingIds(type: Parameters<typeof enclosingBlock>[0] | null): string[] {
+  const block = type && enclosingBlock(type)
   return block === null ? [] : [block.id, ...enclosingIds(block.element.parent)]
 }
 
 /** Who wrote in which block after these clocks. */
-export const itemsSince = (doc: Y.Doc, clocks: ReadonlyMap<number, number>): Written[] =>
+export const itemsSince = (doc: Y.Doc, clocks: ReadonlyMap<number, number>): WrittenStruct[] =>
   [...doc.store.clients].flatMap(([client, structs]) =>
     structs.flatMap((item) => {
       if (!(item instanceof Y.Item) || item.deleted || !(item.parent instanceof Y.AbstractType)) return []

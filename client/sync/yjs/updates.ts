@@ -18,10 +18,10 @@ export function docOf(state?: Uint8Array, options?: { gc: boolean }): Y.Doc {
   return doc
 }
 
-export type Range = { clock: number; len: number }
+export type ClockSpan = { clock: number; len: number }
 
 /** Whether one of the sorted ranges includes this one. */
-function isWithin(sorted: readonly Range[], { clock, len }: Range): boolean {
+function isWithin(sorted: readonly ClockSpan[], { clock, len }: ClockSpan): boolean {
   let [low, high] = [0, sorted.length]
   while (low < high) {
     const middle = (low + high) >> 1

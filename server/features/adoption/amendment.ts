@@ -8,7 +8,7 @@ import type { PlanRecord } from '../../store/text/plans.ts'
 import type { Services } from '../people/authorize.ts'
 import { actOnPlan, requirePlan } from '../plans/access.ts'
 import { inheritFiles } from '../plans/files.ts'
-import { insertPlan } from '../plans/lifecycle.ts'
+import { insertPlanRecord } from '../plans/lifecycle.ts'
 import { runPlanJob } from '../plans/runPlanJob.ts'
 
 async function lastInChain(store: Store, plan: PlanRecord): Promise<PlanRecord> {
@@ -43,7 +43,7 @@ export async function createAmendment(
     const last = await findLast(caller, plan)
     if (last.id !== base.id) return { plan: last, created: false, bytes: 0 }
     const id = PlanId.parse(randomId())
-    await insertPlan(store, caller, id, state, at)
+    await insertPlanRecord(store, caller, id, state, at)
     await inheritFiles(store, caller, id, files)
     await store.plans.setAmends(id, last.id)
     if (last.summary) await store.plans.setSummary(id, last.summary, last.summarises)

@@ -4,7 +4,7 @@ import { freeze, type FrozenText } from '#shared/record/adoption/freeze.ts'
 import { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { decode, type EncodedText } from '../../store/text/textJobs.ts'
 
-export type CheckedText = FrozenText & { isReadable: boolean; images: FileHash[] }
+export type CheckedFrozenText = FrozenText & { isReadable: boolean; images: FileHash[] }
 
 /** A worker job: freezes a text and reads the copy back. */
 export function frozenText({
@@ -13,7 +13,7 @@ export function frozenText({
 }: {
   text: EncodedText
   expected: string | undefined
-}): CheckedText {
+}): CheckedFrozenText {
   const frozen = freeze(decode(text), expected)
   const { success, data } = FrozenPlan.safeParse(JSON.parse(frozen.canonical))
   return { ...frozen, isReadable: success, images: imageFiles(data?.document.blocks ?? []) }

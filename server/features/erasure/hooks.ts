@@ -1,10 +1,10 @@
 /** Erases events, or fields and files from them (RULES J5, J8). */
 import type { Attachment } from '#shared/plan/files/file.ts'
 import {
-  contentOf,
+  erasableContentOf,
   ERASED_TEXT,
   erasableItems,
-  type Version,
+  type ErasableVersion,
   versionsFor,
   withRepeats,
 } from '#shared/record/erasable.ts'
@@ -33,8 +33,8 @@ function blank(body: PlanEventBody, path: string): PlanEventBody {
   throw new Error(`${path} of ${body.kind} cannot be erased`)
 }
 
-export function remainderOf(
-  { body, fields: { text = [], files } }: Version,
+export function bodyAfterErasure(
+  { body, fields: { text = [], files } }: ErasableVersion,
   request: Request,
 ): PlanEventBody {
   const rest = text.filter((path) => withRepeats(request.fields).includes(path)).reduce(blank, body)
@@ -56,7 +56,7 @@ function findVersions(journal: readonly JournalRow[], key: string, { caller }: H
 async function checkRequest(request: Request, context: HookContext): Promise<Request> {
   const journal = await context.store.journal.all(planScope(context.plan))
   const { kind, versions } = findVersions(journal, request.item, context)
-  const content = contentOf(versions)
+  const content = erasableContentOf(versions)
   const asked = withRepeats(request.fields)
   const fields = content.texts.map(({ field }) => field).filter((field) => asked.includes(field))
   const files = content.files.map(({ hash }) => hash).filter((hash) => request.files.includes(hash))
@@ -68,7 +68,7 @@ async function eraseContent(request: Request, context: EffectContext): Promise<v
   const { store, plan, append } = context
   const journal = await store.journal.outlines(planScope(plan))
   const changed = findVersions(journal, request.item, context).versions.flatMap((version) => {
-    const body = remainderOf(version, request)
+    const body = bodyAfterErasure(version, request)
     return canonical(body) === canonical(version.body) ? [] : [{ id: version.id, body }]
   })
   const ids = new Set<string>(changed.map(({ id }) => id))

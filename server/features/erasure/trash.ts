@@ -1,6 +1,6 @@
 /** Erasing in deleted plans, which no other route opens. Only drafts can be deleted, so none was adopted. */
 import { EventId, type PlanId } from '#shared/plan/ids.ts'
-import { contentOf, erasableItems, versionsFor } from '#shared/record/erasable.ts'
+import { erasableContentOf, erasableItems, versionsFor } from '#shared/record/erasable.ts'
 import { knownEvents, type PlanEventBody } from '#shared/record/events.ts'
 import { mayCreatePlan } from '#shared/record/permissions.ts'
 import { trashApi, type TrashedItem } from '#shared/wire/routes/trash.ts'
@@ -23,7 +23,7 @@ async function findErasable(store: Store, caller: Session, plan: PlanId) {
   const items = erasableItems(knownEvents(await store.journal.outlines(planScope(plan))))
   return [...items.values()].toReversed().flatMap((item) => {
     const versions = versionsFor(item, caller.user, caller.role)
-    const { texts } = contentOf(versions)
+    const { texts } = erasableContentOf(versions)
     return versions[0] && texts.length > 0 ? { ...item, author: versions[0].author, texts } : []
   })
 }

@@ -14,7 +14,7 @@ import type { DownloadRequest } from '#shared/documents/export/formats.ts'
 import { TooManyRowsError } from '#shared/documents/export/rowLimit.ts'
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import type { Material, MaterialsRequest } from '#shared/documents/papers/materials.ts'
-import type { PlanRecord } from '#shared/documents/papers/source.ts'
+import type { PlanWithRecord } from '#shared/documents/papers/source.ts'
 import type { ServerParts } from '#shared/documents/papers/writeMaterials.ts'
 import type { FileContents } from '#shared/plan/files/file.ts'
 import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
@@ -22,7 +22,7 @@ import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 import type { Consultation } from '#shared/record/consultation.ts'
 import type { Thread } from '#shared/record/threads.ts'
-import { docOf } from '../../store/text/apply.ts'
+import { docOfLog } from '../../store/text/apply.ts'
 import type { StoredFrozen } from '../adoption/frozenPlan.ts'
 
 /** A paper needs a wording's `base` to name the fields that it changes. */
@@ -54,7 +54,7 @@ export const withPatches = ({ threads, patches }: StoredPlan): Thread[] =>
     return json ? { ...thread, ...(JSON.parse(new TextDecoder().decode(json)) as SuggestedBlocks) } : thread
   })
 
-export function sourceOf(
+export function exportSourceOf(
   plan: StoredPlan,
   doc: Y.Doc,
   now: number,
@@ -80,9 +80,9 @@ export function sourceOf(
 }
 
 export async function runExportJob({ plan, request, now }: ExportJob): Promise<ExportResult> {
-  const doc = docOf(plan.id, plan.updates)
+  const doc = docOfLog(plan.id, plan.updates)
   try {
-    return await exportPlan(sourceOf(plan, doc, now), request.format, request)
+    return await exportPlan(exportSourceOf(plan, doc, now), request.format, request)
   } catch (cause) {
     if (cause instanceof YearRequiredError) return 'year-required'
     if (cause instanceof FrozenFieldsError) return 'frozen-fields'
@@ -95,7 +95,7 @@ export async function runExportJob({ plan, request, now }: ExportJob): Promise<E
 
 export type MaterialsJob = {
   plan: StoredPlan
-  record: Omit<PlanRecord, 'doc' | 'discussion'> & ServerParts
+  record: Omit<PlanWithRecord, 'doc' | 'discussion'> & ServerParts
   materials: Material[]
   request: MaterialsRequest
   now: number
@@ -104,9 +104,9 @@ export type MaterialsJob = {
 export async function runMaterialsJob(job: MaterialsJob): Promise<ExportedFile | 'too-many-rows' | null> {
   const { plan, record, materials, request, now } = job
   const { writeMaterials } = await import('#shared/documents/papers/writeMaterials.ts')
-  const doc = docOf(plan.id, plan.updates)
+  const doc = docOfLog(plan.id, plan.updates)
   try {
-    return await writeMaterials({ ...sourceOf(plan, doc, now), ...record }, materials, request)
+    return await writeMaterials({ ...exportSourceOf(plan, doc, now), ...record }, materials, request)
   } catch (cause) {
     if (cause instanceof TooManyRowsError) return 'too-many-rows'
     throw cause

@@ -68,7 +68,7 @@ export async function loadPlan(
 
 export type ExportDeps = { store: Store; plugins: readonly ServerPlugin[] }
 
-export const loadKeptBudgets = async (
+export const keptBudgetsFromPlugins = async (
   { store, plugins }: ExportDeps,
   id: PlanId,
 ): Promise<KeptBudgets | null> =>
@@ -85,6 +85,6 @@ export async function loadForExport(
   for (const plugin of format === 'xlsx' && report === undefined ? plugins : [])
     sheets.push(...((await plugin.sheets?.(store, id, viewer)) ?? []))
   const printsComments = comments === true || internalComments === true || report === 'consultation'
-  const kept = hasFigures({ format, report }) ? await loadKeptBudgets({ store, plugins }, id) : null
+  const kept = hasFigures({ format, report }) ? await keptBudgetsFromPlugins({ store, plugins }, id) : null
   return { ...(await loadPlan(store, id, viewer, { printsComments })), sheets, kept }
 }

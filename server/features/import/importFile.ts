@@ -15,9 +15,9 @@ import type { PlanRecord } from '../../store/text/plans.ts'
 import type { Deps } from '../deps.ts'
 import { actOnPlan, requirePlan } from '../plans/access.ts'
 import { addFile } from '../plans/files.ts'
-import { createPlan } from '../plans/lifecycle.ts'
+import { createStoredPlan } from '../plans/lifecycle.ts'
 import type * as ImportJobs from './importJobs.ts'
-import type { EncodedPlan, ImportJob, ImportResult } from './importJobs.ts'
+import type { EncodedPlan, ImportJob, ImportJobResult } from './importJobs.ts'
 
 /** The screen gives up on a file after as long. */
 const DEADLINE_MS = 60_000
@@ -30,7 +30,7 @@ const runImportJob = workerModule<typeof ImportJobs>(new URL('./importJobs.ts', 
 })
 
 /** `hash` is that of the bytes. */
-export type Upload = ImportQuery & { bytes: Uint8Array; hash: string }
+export type UploadedFile = ImportQuery & { bytes: Uint8Array; hash: string }
 
 /** The plan to import into, or null for a new one. A token reaches only the plans that it is bound to. */
 export async function importTarget(store: Store, by: Session, id: PlanId): Promise<PlanRecord | null> {
@@ -39,7 +39,7 @@ export async function importTarget(store: Store, by: Session, id: PlanId): Promi
 }
 
 /** A request always writes under the same Yjs client id, so that id's owner shows whether it was done before. */
-function idsOf(by: Session, id: PlanId, upload: Upload): Pick<ImportJob, 'client' | 'idPrefix'> {
+function idsOf(by: Session, id: PlanId, upload: UploadedFile): Pick<ImportJob, 'client' | 'idPrefix'> {
   const { hash, name, part = 1, keepAll = false } = upload
   const digest = createHash('sha256')
     .update(JSON.stringify([id, by.user, hash, name, part, keepAll]))
@@ -47,7 +47,7 @@ function idsOf(by: Session, id: PlanId, upload: Upload): Pick<ImportJob, 'client
   return { client: digest.readUInt32BE(), idPrefix: digest.toString('base64url', 4, 13) }
 }
 
-function requireRead(result: ImportResult): Extract<ImportResult, { kind: 'read' }> {
+function requireRead(result: ImportJobResult): Extract<ImportJobResult, { kind: 'read' }> {
   if (result.kind === 'read') return result
   if (result.kind === 'no-such-part')
     throw malformed('part', `Expected a number from 1 to ${result.parts}, for the plans in the file`, 'query')
@@ -87,7 +87,7 @@ export async function importFile(
   deps: Deps,
   by: Session,
   id: PlanId,
-  upload: Upload,
+  upload: UploadedFile,
 ): Promise<Omit<PlanImported, 'plan'>> {
   const { store } = deps
   const ids = idsOf(by, id, upload)
@@ -110,7 +110,7 @@ export async function importFile(
     // The relay charges for an update to an existing plan.
     if (target === null) storage.consume(plan.update.length)
     const isStored = await (target === null
-      ? createPlan(deps, by, id, plan, plan.versionName).then(({ created }) => created)
+      ? createStoredPlan(deps, by, id, plan, plan.versionName).then(({ created }) => created)
       : fillPlan(deps, by, target, plan))
     if (isStored) return { imported: true, parts, omitted }
   }

@@ -16,7 +16,7 @@ import { storedNodes } from '#shared/text/storedNodes.ts'
 import { nodesOfBlocks, writeBlocks } from '#shared/text/toDoc.ts'
 import type { ImportQuery } from '#shared/wire/routes/imports.ts'
 import type { ReadPart } from '#shared/writing/import/readParts.ts'
-import { type LeftOut, plansToImport } from '#shared/writing/import/withoutPreview.ts'
+import { type OmittedText, plansToImport } from '#shared/writing/import/withoutPreview.ts'
 import { withPeriod } from '#shared/writing/period.ts'
 import { decode, type EncodedText } from '../../store/text/textJobs.ts'
 import type { FirstUpdate } from '../plans/lifecycle.ts'
@@ -74,12 +74,12 @@ export type ImportJob = ImportQuery & {
   into: EncodedText | null
 }
 
-export type ImportResult =
+export type ImportJobResult =
   | { kind: 'unreadable'; why: Unreadable }
   | { kind: 'no-such-part'; parts: number }
-  | { kind: 'read'; parts: number; omitted: LeftOut[]; plan: EncodedPlan | 'not-blank' }
+  | { kind: 'read'; parts: number; omitted: OmittedText[]; plan: EncodedPlan | 'not-blank' }
 
-export async function readImport(job: ImportJob): Promise<ImportResult> {
+export async function readImport(job: ImportJob): Promise<ImportJobResult> {
   const file = await readInput(job.bytes, job.name, TextDecoder)
   if (!file.ok) return { kind: 'unreadable', why: file.why }
   let count = 0

@@ -8,10 +8,10 @@ import { needsReason } from '#shared/record/progress/events.ts'
 import type { PlanEvent } from '#shared/record/subject.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { type JournalRow, planScope } from '../../store/record/journal.ts'
-import { remainderOf } from '../erasure/hooks.ts'
+import { bodyAfterErasure } from '../erasure/hooks.ts'
 import { appendEvent, type NewEvent } from '../plans/events.ts'
 import type { EventContext } from '../plans/hookTypes.ts'
-import { findUnerased, type Offer, speaksFor } from './offers.ts'
+import { findUnerased, type LostEventOffer, speaksFor } from './offers.ts'
 
 type Erasing = Pick<LostSummary, 'id' | 'at' | 'erasure' | 'versions'>
 
@@ -41,7 +41,7 @@ export class LostRecord {
   private readonly context: EventContext
   /** The time that each first had. */
   private readonly resent = new Map<EventId, number>()
-  private readonly offeredErasures: readonly Offer[]
+  private readonly offeredErasures: readonly LostEventOffer[]
   /** The ids of lost events under which somebody else has posted since. */
   private readonly taken = new Set<EventId>()
   private recordedErasures: readonly Erasing[] = []
@@ -52,7 +52,7 @@ export class LostRecord {
   private wasPresent = presenceIn([])
 
   /** `offers` are this plan's, those of the current request included. */
-  constructor(context: EventContext, offers: readonly Offer[]) {
+  constructor(context: EventContext, offers: readonly LostEventOffer[]) {
     this.context = context
     this.offeredErasures = offers.filter(({ erasure }) => erasure)
     for (const { id, at, isResent } of offers) if (isResent && !this.resent.has(id)) this.resent.set(id, at)
@@ -97,7 +97,8 @@ export class LostRecord {
     for (const { at, erasure, versions } of [...offered, ...(isOthers ? [] : this.recordedErasures)]) {
       if (erasure?.kind === 'erase' && item.isWhole && erasure.event === item.key) return null
       if (erasure?.kind !== 'content-erased' || item.isWhole || erasure.item !== item.key) continue
-      if (versions?.includes(event.id) ?? event.at <= at) body = remainderOf({ ...version, body }, erasure)
+      if (versions?.includes(event.id) ?? event.at <= at)
+        body = bodyAfterErasure({ ...version, body }, erasure)
     }
     return body
   }

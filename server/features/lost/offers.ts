@@ -1,16 +1,21 @@
 /** What devices have said about lost events. It is kept in the committee's journal, so backups and archives have it. */
 import type { CommitteeId, EventId, PlanId, UserId } from '#shared/plan/ids.ts'
-import { contentOf, type ErasableItem, type Version } from '#shared/record/erasable.ts'
+import { erasableContentOf, type ErasableItem, type ErasableVersion } from '#shared/record/erasable.ts'
 import { StampedCommitteeEvent } from '#shared/record/events.ts'
 import type { LostSummary } from '#shared/record/lostSummary.ts'
 import { committeeScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 
-export type Offer = LostSummary & { plan: PlanId; heldBy: UserId; isByChair: boolean; isReviewed: boolean }
+export type LostEventOffer = LostSummary & {
+  plan: PlanId
+  heldBy: UserId
+  isByChair: boolean
+  isReviewed: boolean
+}
 
 /** A record is not signed, so an offered erasure counts only on the word of the content's author, a chair or the restore. */
 export const speaksFor = (
-  offer: Pick<Offer, 'heldBy' | 'isByChair' | 'byRestore'>,
+  offer: Pick<LostEventOffer, 'heldBy' | 'isByChair' | 'byRestore'>,
   author: UserId | null,
 ): boolean => offer.byRestore === true || offer.isByChair || offer.heldBy === author
 
@@ -19,10 +24,10 @@ export const mayHaveLost = async ({ meta, journal }: Store, committee: Committee
   (await meta.wasRestored()) || (await journal.all(committeeScope(committee), ['imported'])).length > 0
 
 /** Oldest first. A review covers the offers before it. */
-export async function readOffers(store: Store, committee: CommitteeId): Promise<Offer[]> {
+export async function readOffers(store: Store, committee: CommitteeId): Promise<LostEventOffer[]> {
   const rows = await store.journal.all(committeeScope(committee), ['events-lost', 'lost-events-reviewed'])
   const chairs = (await store.members.list(committee)).filter(({ role }) => role === 'chair')
-  const offers: Offer[] = []
+  const offers: LostEventOffer[] = []
   for (const { author, body } of StampedCommitteeEvent.array().parse(rows)) {
     const isByChair = chairs.some(({ id }) => id === author)
     if (body?.kind === 'events-lost')
@@ -45,12 +50,12 @@ export async function readNames({ members }: Store, committee: CommitteeId): Pro
 export function findUnerased(
   items: ReadonlyMap<string, ErasableItem>,
   { erasure, versions: erased = [] }: Pick<LostSummary, 'erasure' | 'versions'>,
-): { holders: Version[]; content: string[] } {
+): { holders: ErasableVersion[]; content: string[] } {
   const item = erasure && items.get(erasure.kind === 'erase' ? erasure.event : erasure.item)
   if (erasure === undefined || item?.isWhole !== (erasure.kind === 'erase'))
     return { holders: [], content: [] }
-  const contentIn = (versions: readonly Version[]): string[] => {
-    const { texts, files } = contentOf(versions)
+  const contentIn = (versions: readonly ErasableVersion[]): string[] => {
+    const { texts, files } = erasableContentOf(versions)
     if (erasure.kind === 'erase') return texts.flatMap(({ values }) => values)
     return [
       ...texts.filter(({ field }) => erasure.fields.includes(field)).flatMap(({ values }) => values),

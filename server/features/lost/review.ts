@@ -10,16 +10,21 @@ import { planScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 import type { Services } from '../people/authorize.ts'
 import { actOnPlan } from '../plans/access.ts'
-import { findUnerased, type Offer, readNames, readOffers, speaksFor } from './offers.ts'
+import { findUnerased, type LostEventOffer, readNames, readOffers, speaksFor } from './offers.ts'
 
-async function rowsOf(store: Store, by: Session, plan: PlanId, offers: readonly Offer[]): Promise<LostRow[]> {
+async function rowsOf(
+  store: Store,
+  by: Session,
+  plan: PlanId,
+  offers: readonly LostEventOffer[],
+): Promise<LostRow[]> {
   const names = await readNames(store, by.committee)
   const nameOf = (user?: UserId | null): string | null => (user && names.get(user)) ?? null
   const journal = await store.journal.outlines(planScope(plan))
   const items = erasableItems(knownEvents(journal))
   const isPresent = presenceIn(journal)
   const erasers = Map.groupBy(offers, ({ erasure }) => erasureIn({ body: erasure })?.event)
-  const isSettled = ({ id, author, kind }: Offer): boolean =>
+  const isSettled = ({ id, author, kind }: LostEventOffer): boolean =>
     isPresent({ id, author, kind }) || (erasers.get(id) ?? []).some((eraser) => speaksFor(eraser, author))
   return offers.flatMap((offer): LostRow[] => {
     const { id, kind, at, facts, erasure } = offer

@@ -2,7 +2,13 @@ import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { MAX_JSON_BYTES } from '#shared/plan/validation/limits.ts'
 import { erasedFiles } from '#shared/record/erasures.ts'
 import { canonical } from '#shared/record/journal.ts'
-import { attachedFiles, factsOf, isResentBy, isTrackingChange, type LostEvent } from '#shared/record/lost.ts'
+import {
+  attachedFiles,
+  lostFactsOf,
+  isResentBy,
+  isTrackingChange,
+  type LostEvent,
+} from '#shared/record/lost.ts'
 import { ErasureBody, type LostSummary } from '#shared/record/lostSummary.ts'
 import type { LostOutcome } from '#shared/wire/routes/lost.ts'
 import { ApiError } from '../../lib/apiError.ts'
@@ -28,7 +34,7 @@ function summarise({ id, author, at, body, versions }: LostEvent, people: Map<Us
     author: people.has(author) ? author : null,
     at,
     kind: body.kind,
-    facts: factsOf(body),
+    facts: lostFactsOf(body),
     erasure,
     versions,
   }

@@ -10,7 +10,7 @@ import { stageBackup } from '../../store/backup/restore.ts'
 import { stagingIn } from '../../store/backup/staging.ts'
 import { swap } from '../../store/backup/swap.ts'
 import { openStore } from '../../store/open.ts'
-import type { Move } from '../../store/people/moves.ts'
+import type { ServerMove } from '../../store/people/moves.ts'
 import { databaseFile } from '../../store/sqlite/connection.ts'
 import { createDataFolder, lockExclusive } from '../../store/sqlite/folderLock.ts'
 import type { Store } from '../../store/store.ts'
@@ -35,7 +35,7 @@ export async function receiveMoves(store: Store, url: string): Promise<void> {
 /** `from` is the old data folder, `data` this server's, and `url` this server's address. */
 export type Transfer = { from: string; data: string; url: string }
 
-type NamedMove = Move & { name: string }
+type NamedMove = ServerMove & { name: string }
 
 /** `from` may also be the folder that holds the data folder. */
 function sourceFile(from: string): string {

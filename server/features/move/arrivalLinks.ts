@@ -6,7 +6,7 @@
  */
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto'
 import type { UsableLink } from '../../store/people/loginLinks.ts'
-import type { Move } from '../../store/people/moves.ts'
+import type { ServerMove } from '../../store/people/moves.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import type { Store } from '../../store/store.ts'
 
@@ -14,9 +14,9 @@ const CIPHER = 'aes-128-gcm'
 /** A link's parts, in order. The expiry begins the nonce, so the tag covers it. */
 const BYTES = { expiry: 6, nonce: 12, secret: 16, tag: 16 }
 
-const keyOf = ({ key }: Move): Buffer => Buffer.from(key, 'base64url')
+const keyOf = ({ key }: ServerMove): Buffer => Buffer.from(key, 'base64url')
 
-export function sealArrivalLink(move: Move, secret: string, expires: number): string {
+export function sealArrivalLink(move: ServerMove, secret: string, expires: number): string {
   const nonce = randomBytes(BYTES.nonce)
   nonce.writeUIntBE(expires, 0, BYTES.expiry)
   const cipher = createCipheriv(CIPHER, keyOf(move), nonce)
@@ -25,7 +25,7 @@ export function sealArrivalLink(move: Move, secret: string, expires: number): st
 }
 
 /** The session's secret, or null if the link is of another move or was changed. */
-function unseal(move: Move, link: Buffer): string | null {
+function unseal(move: ServerMove, link: Buffer): string | null {
   const decipher = createDecipheriv(CIPHER, keyOf(move), link.subarray(0, BYTES.nonce))
   decipher.setAuthTag(link.subarray(-BYTES.tag))
   try {

@@ -1,7 +1,7 @@
 /** A stored anchor never starts or ends with a space, but a program's quote may. */
 
 /** The words from `from` to `to` of a block's text, and what is to stand in their place. */
-export type Replacement = { from: number; to: number; wording: string }
+export type WordingReplacement = { from: number; to: number; wording: string }
 
 const WORD_BEFORE = /(?:[\p{sc=Latin}\d]{1,30}|\S)[^\S\n]*$/u
 const WORD_AFTER = /^[^\S\n]*(?:[\p{sc=Latin}\d]{1,30}|\S)/u
@@ -13,7 +13,10 @@ const REACH = 200
  * "and" → "or". One that it changes brings the next word in: " and" → "," becomes "hall and" → "hall,". At the start or
  * end of a line there is no such word, so a space there stays.
  */
-export function withoutEdgeSpaces(text: string, { from, to, wording }: Replacement): Replacement {
+export function withoutEdgeSpaces(
+  text: string,
+  { from, to, wording }: WordingReplacement,
+): WordingReplacement {
   const isSpace = (at: number): boolean => from < to && /\s/u.test(text.charAt(at))
   if (text.slice(from, to).trim() !== '') {
     for (; isSpace(from) && wording.startsWith(text.charAt(from)); from++) wording = wording.slice(1)

@@ -3,7 +3,7 @@ import * as Y from 'yjs'
 import { CurrentText } from '#shared/documents/review/currentText.ts'
 import { isOversized } from '#shared/documents/review/draft.ts'
 import { hashId } from '#shared/documents/review/stamp.ts'
-import { isTooLarge, suggestionsFor } from '#shared/documents/review/suggest.ts'
+import { exceedsEventSize, suggestionsFor } from '#shared/documents/review/suggest.ts'
 import { hashOf } from '#shared/plan/lib/hash.ts'
 import { BlockId, type EventId } from '#shared/plan/ids.ts'
 import { PlanEventBody } from '#shared/record/events.ts'
@@ -15,7 +15,7 @@ import { readTree } from '#shared/text/merge/tree.ts'
 import { FRONT } from '#shared/text/schema.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import type { StoredSuggestion } from '#shared/writing/merge/accept.ts'
-import { type Clash, mergeChange } from '#shared/writing/merge/mergeChange.ts'
+import { type ChangeClash, mergeChange } from '#shared/writing/merge/mergeChange.ts'
 import { takeBackSuggestion } from '#shared/writing/merge/takeBack.ts'
 import { blocksNamedBy, type OperationRequest } from '#shared/writing/requests/operationSchema.ts'
 import { type OperationFault, writeRequests } from '#shared/writing/requests/request.ts'
@@ -68,7 +68,7 @@ function editOf(doc: Y.Doc, client: number, write: () => void): Edit | null {
   return update && { update, vector: Y.encodeStateVector(doc) }
 }
 
-export type Edited = Wrong | { kind: 'clash'; clashes: Clash[] } | { kind: 'edited'; edit: Edit | null }
+export type Edited = Wrong | { kind: 'clash'; clashes: ChangeClash[] } | { kind: 'edited'; edit: Edit | null }
 
 export function edit(request: Request): Edited {
   const base = decode(request.base)
@@ -78,7 +78,7 @@ export function edit(request: Request): Edited {
   const newId = idsFor(request)
   const written = writeRequests(blocksOfDoc(base), request.operations, newId)
   if ('faults' in written) return { kind: 'wrong', ...written }
-  let clashes: Clash[] = []
+  let clashes: ChangeClash[] = []
   const made = editOf(current, client, () => {
     if (current === base) applyToDoc(current, written.change, newId)
     else clashes = mergeChange(base, current, written.change, newId)
@@ -109,7 +109,7 @@ function changedBlocks(base: Y.Doc, current: Y.Doc, { operations }: Request): Bl
 
 export type Suggestions =
   | Wrong
-  | { kind: 'clash'; clashes: Clash[] }
+  | { kind: 'clash'; clashes: ChangeClash[] }
   | { kind: 'moved-on'; blocks: BlockId[] }
   | { kind: 'too-large' }
   | { kind: 'comments'; bodies: BodyOf<'comment'>[] }
@@ -155,5 +155,5 @@ export function suggest(request: Suggesting): Suggestions {
     const isMarked = bodies.some(({ fromDraft }) => fromDraft?.contested)
     if (clashes.length > 0 && !isMarked) return { kind: 'clash', clashes }
   }
-  return bodies.some(isTooLarge) ? { kind: 'too-large' } : { kind: 'comments', bodies }
+  return bodies.some(exceedsEventSize) ? { kind: 'too-large' } : { kind: 'comments', bodies }
 }

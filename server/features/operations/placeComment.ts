@@ -26,7 +26,7 @@ const Unplaced = z.object({
 })
 
 /** Whether a request is meant as a `QuotedComment`. */
-export const isQuoted = (request: unknown): boolean => Unplaced.safeParse(request).success
+export const isQuotedComment = (request: unknown): boolean => Unplaced.safeParse(request).success
 
 /** The comment as a screen would send it. Throws ApiError. */
 export async function placeComment(

@@ -5,14 +5,18 @@ import type { Voter } from '#shared/record/adoption/events.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import { isBelow } from '#shared/record/roles.ts'
 import type { InviteRow, MemberRow } from '#shared/wire/api.ts'
-import { type JoinRequestRow, type RequestDecision, Standing } from '#shared/wire/routes/joinRequests.ts'
+import {
+  type JoinRequestRow,
+  type RequestDecision,
+  NewcomerStanding,
+} from '#shared/wire/routes/joinRequests.ts'
 import { ApiError, malformed } from '../../lib/apiError.ts'
 import type { JoinRequest } from '../../store/people/joinRequests.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import type { Store } from '../../store/store.ts'
 import { actAs, anyRole, type Services } from './authorize.ts'
-import { admit } from './invitations.ts'
+import { admitMember } from './invitations.ts'
 import { findByName } from './names.ts'
 
 /** A request, and what approving it would mean now. */
@@ -32,8 +36,8 @@ async function openRolls(store: Store, committee: CommitteeId): Promise<Voter[]>
 }
 
 /** A new name defaults to the least that opens what it asked for. A roster name is expected to comment and vote. */
-function standingsOf({ plan }: JoinRequest, listed?: MemberRow, invite?: InviteRow): Standing[] {
-  const offered = Standing.options.filter((one) => one !== 'guest' || (plan !== null && !listed))
+function standingsOf({ plan }: JoinRequest, listed?: MemberRow, invite?: InviteRow): NewcomerStanding[] {
+  const offered = NewcomerStanding.options.filter((one) => one !== 'guest' || (plan !== null && !listed))
   const invited = invite?.consultation ? undefined : invite?.role
   // A lower link does not take away the role that the roster gives.
   const preferred =
@@ -71,7 +75,7 @@ async function approve(
   store: Store,
   by: Session,
   assessed: Assessed,
-  chosen: Standing | undefined,
+  chosen: NewcomerStanding | undefined,
   at: number,
 ): Promise<UserId> {
   const { request, namesake, invite, isLinkFull, signsInAs, standings } = assessed
@@ -90,7 +94,7 @@ async function approve(
   if (standing === undefined) throw malformed('standing', 'Expected one of the request’s `standings`')
   const guest = standing === 'guest'
   const terms = { guest, plan, invite: invite?.id ?? null, allPlans: !guest && invite?.allPlans === true }
-  return admit(
+  return admitMember(
     store,
     by.committee,
     namesake ?? request.name,

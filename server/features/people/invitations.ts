@@ -88,7 +88,7 @@ async function identify(store: Store, link: Invite, who: Newcomer): Promise<Memb
   return removed.find(({ id, name }) => id === who.former && isSameName(name, who.name)) ?? who.name
 }
 
-export type Admission = {
+export type AdmissionTerms = {
   role: Role
   guest: boolean
   allPlans: boolean
@@ -97,11 +97,11 @@ export type Admission = {
 }
 
 /** Makes a new name, a roster entry or a removed member a current member, in the caller's transaction. */
-export async function admit(
+export async function admitMember(
   store: Store,
   committee: CommitteeId,
   who: MemberRow | string,
-  { role, guest, allPlans, plan, invite }: Admission,
+  { role, guest, allPlans, plan, invite }: AdmissionTerms,
   at: number,
 ): Promise<UserId> {
   const { id: user, name } =
@@ -135,7 +135,7 @@ export async function acceptInvite({ store, now }: Services, token: string, who:
       const link = requireLink(await store.invites.find(token, at))
       if (link.isFull) throw new ApiError('approval-required')
       const terms = { ...link, invite: link.id, guest: link.consultation }
-      const user = await admit(store, committee, await identify(store, link, who), terms, at)
+      const user = await admitMember(store, committee, await identify(store, link, who), terms, at)
       return store.sessions.create(user, committee, at)
     },
     { committee },

@@ -1,5 +1,5 @@
 import type { Plan } from '#shared/plan/plan.ts'
-import type { PlanFacts, ReportEntry } from '#shared/questions/report.ts'
+import type { CheckFacts, ReportEntry } from '#shared/questions/report.ts'
 import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { workerModule } from '../../lib/workers/jobs.ts'
 import type { Session } from '../../store/people/sessions.ts'
@@ -10,7 +10,7 @@ import type * as FindingsJob from './findingsJob.ts'
 
 const runJob = workerModule<typeof FindingsJob>(new URL('./findingsJob.ts', import.meta.url))
 
-export async function loadPlanFacts(store: Store, { id, committee }: PlanRecord): Promise<PlanFacts> {
+export async function loadPlanFacts(store: Store, { id, committee }: PlanRecord): Promise<CheckFacts> {
   return {
     members: (await store.members.listWithGuests(committee)).map(({ name }) => name),
     isFrozen: currentRound((await readRecordState(store, id)).rounds) !== null,

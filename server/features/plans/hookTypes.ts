@@ -6,7 +6,7 @@ import type { Relay } from '../../relay/relay.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import type { JournalRow } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
-import type { CheckedText } from '../adoption/freezeJob.ts'
+import type { CheckedFrozenText } from '../adoption/freezeJob.ts'
 import type { Services } from '../people/authorize.ts'
 
 /** Who appends to which plan, and when. */
@@ -21,7 +21,7 @@ export type EventContext = {
   /** Absent on the command line. */
   clock?: ClockWatch | undefined
   /** The text at log position `seq`, shortly before the transaction. Set if the event's hook `freezes`. */
-  frozen?: (CheckedText & { seq: number }) | undefined
+  frozen?: (CheckedFrozenText & { seq: number }) | undefined
 }
 
 /** What an operation needs if it appends events. */

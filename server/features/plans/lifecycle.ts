@@ -22,7 +22,7 @@ export type FirstUpdate = {
 }
 
 /** Inserts and audits a plan, in the caller's transaction. */
-export async function insertPlan(
+export async function insertPlanRecord(
   store: Store,
   by: Pick<Session, 'committee' | 'user' | 'session'>,
   id: PlanId,
@@ -60,7 +60,7 @@ export async function storePlan(
   at: number,
   versionName?: string,
 ): Promise<void> {
-  await insertPlan(store, caller, id, update, at)
+  await insertPlanRecord(store, caller, id, update, at)
   const refusal = await store.clientIds.claim(id, caller, clients, at)
   if (refusal !== null) throw new ApiError(refusal)
   await inheritFiles(store, caller, id, files)
@@ -75,7 +75,7 @@ export async function storePlan(
 }
 
 /** Idempotent by id: `created` is false if the plan already existed. */
-export function createPlan(
+export function createStoredPlan(
   services: Services,
   by: Session,
   id: PlanId,

@@ -9,7 +9,7 @@ import type { Deps } from '../deps.ts'
 import { runPlanJob } from './runPlanJob.ts'
 
 /** The typed plan at a log position: the frozen copy if there is one, otherwise read from the text. */
-export const typedPlan = ({ store }: Deps, plan: PlanId, seq: number, user: UserId): Promise<Plan> =>
+export const typedPlanAt = ({ store }: Deps, plan: PlanId, seq: number, user: UserId): Promise<Plan> =>
   runPlanJob('typedPlan', { plan, user }, async () => {
     const frozen = await loadFrozen(store, plan)
     return frozen !== null && seq >= frozen.seq
@@ -57,7 +57,7 @@ export function summaryOf(deps: Deps, { id, seq, committee }: PlanRecord): Promi
   return summary
 }
 
-export const titleOf = async (deps: Deps, record: PlanRecord): Promise<string | null> =>
+export const planTitleOf = async (deps: Deps, record: PlanRecord): Promise<string | null> =>
   (await summaryOf(deps, record)).title
 
 export async function planRow(deps: Deps, record: PlanRecord): Promise<PlanRow> {

@@ -7,7 +7,7 @@ import { ApiError } from '../../lib/apiError.ts'
 import { DEFAULT_LIMITS } from '../../lib/limits.ts'
 import { MIB } from '../../ops/limits/diskQuota.ts'
 import { planScope, type Usage } from '../../store/record/journal.ts'
-import type { Offer } from '../lost/offers.ts'
+import type { LostEventOffer } from '../lost/offers.ts'
 import type { EventContext } from './hookTypes.ts'
 
 /** Charged for an event besides its body, even after an erasure. It bounds the number of small events. */
@@ -76,7 +76,7 @@ export async function requireRecordQuota(
 }
 
 /** The same for the list of a plan's lost events, which the chair's Home loads. `offers` include the new ones. */
-export const requireOfferQuota = (context: EventContext, offers: readonly Offer[]): Promise<void> =>
+export const requireOfferQuota = (context: EventContext, offers: readonly LostEventOffer[]): Promise<void> =>
   requireShares(
     context,
     offers.map((offer) => usageOf(offer.heldBy, offer)),

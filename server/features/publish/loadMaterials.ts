@@ -16,7 +16,7 @@ import type { PlanRecord } from '../../store/text/plans.ts'
 import { isLost, loadCopy, loadFrozen } from '../adoption/frozenPlan.ts'
 import { amendedVersion } from '../adoption/versions.ts'
 import type { MaterialsJob } from '../export/exportJob.ts'
-import { type ExportDeps, loadKeptBudgets, loadPlan } from '../export/loadPlan.ts'
+import { type ExportDeps, keptBudgetsFromPlugins, loadPlan } from '../export/loadPlan.ts'
 import type { Viewer } from '../export/viewer.ts'
 import { formerNames } from '../people/renaming.ts'
 import { createBundle } from './bundle.ts'
@@ -76,7 +76,7 @@ export async function loadMaterials(
   const papers = plan && (await loadPapers(server, plan, viewer, (all) => chooseMaterials(all, request)))
   if (!papers?.materials.length) throw new ApiError('not-found')
   const kept = papers.materials.some(({ kind }) => kind === 'tasks')
-    ? await loadKeptBudgets(server, id)
+    ? await keptBudgetsFromPlugins(server, id)
     : null
   return {
     ...papers,

@@ -1,6 +1,6 @@
 import { documentHtml, escapeHtml, htmlPage } from '#shared/documents/export/html.ts'
-import { factsOf } from '#shared/documents/papers/facts.ts'
-import { periodOf, PUBLIC_NOTICE_WORDS } from '#shared/documents/papers/publicNotice.ts'
+import { paperFactsOf } from '#shared/documents/papers/facts.ts'
+import { noticePeriodOf, PUBLIC_NOTICE_WORDS } from '#shared/documents/papers/publicNotice.ts'
 import { inLanguages } from '#shared/documents/papers/words.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
@@ -77,7 +77,7 @@ export function publicHtml(
   const { plan, page, committee, isOpen, isSuperseded, locale, icp } = pageFacts
   const { lang, title } = document
   const [own, notice] = [WORDS[lang], PUBLIC_NOTICE_WORDS[lang]]
-  const facts = factsOf({
+  const facts = paperFactsOf({
     lang,
     locale,
     title,
@@ -96,7 +96,7 @@ export function publicHtml(
     isSuperseded ? `<p><strong>${own.superseded}</strong></p>` : '',
     isVoid ? `<p><strong>${voided.voided}</strong></p>` : line(notice.adopted(facts)),
     ...facts.corrections.map(line),
-    `<p><strong>${notice.period(...periodOf(page, facts))}${words.aside(isOpen ? own.open : own.ended)}</strong></p>`,
+    `<p><strong>${notice.period(...noticePeriodOf(page, facts))}${words.aside(isOpen ? own.open : own.ended)}</strong></p>`,
     line(isOpen && notice.objections(committee)),
     line(words.contact + words.colon + (page.contact || committee)),
     isOpen ? `<p><a href="/plan/${plan}?step=object">${own.object}</a></p>` : '',

@@ -4,19 +4,19 @@ import type { FileHash } from '#shared/plan/files/file.ts'
 import type { CommitteeId, PlanId, UserId } from '#shared/plan/ids.ts'
 import type { RawEvent } from '#shared/record/events.ts'
 import { seesAllPlans } from '#shared/record/visibility.ts'
-import { ARCHIVED, type Page, type TableName } from '../../store/archive/archivedTables.ts'
+import { ARCHIVED, type TablePage, type TableName } from '../../store/archive/archivedTables.ts'
 import { rowChecksum } from '../../store/checksum.ts'
 import { committeeScope, planScope } from '../../store/record/journal.ts'
 import { RECOVERY_SESSION } from '../../store/text/updateLog.ts'
 import type { Stamper } from './mergeRecords.ts'
-import type { Person } from './recoverPeople.ts'
+import type { RecoveredMember } from './recoverPeople.ts'
 import type { RecoveredPlan } from './recoverPlan.ts'
 
 export type RecoveredCommittee = {
   committee: { id: CommitteeId; name: string }
   /** Stands in for authors whom no file names. */
   by: Stamper
-  people: ReadonlyMap<UserId, Person>
+  people: ReadonlyMap<UserId, RecoveredMember>
   programs: ReadonlyMap<UserId, string>
   plans: ReadonlyMap<PlanId, RecoveredPlan>
   files: ReadonlyMap<FileHash, Buffer>
@@ -27,7 +27,7 @@ const UNKNOWN_NAME = '—'
 const ROWS_PER_PAGE = 500
 
 /** Parsed like an archive's rows, which also fills in the columns that have a default. */
-function* pagesOf(table: TableName, rows: readonly object[]): Generator<Page> {
+function* pagesOf(table: TableName, rows: readonly object[]): Generator<TablePage> {
   for (let start = 0; start < rows.length; start += ROWS_PER_PAGE)
     yield {
       table,
@@ -48,7 +48,7 @@ const journalRows = (scope: string, events: readonly RawEvent[]): object[] =>
     hash,
   }))
 
-function* planPages(plan: RecoveredPlan, all: RecoveredCommittee): Generator<Page> {
+function* planPages(plan: RecoveredPlan, all: RecoveredCommittee): Generator<TablePage> {
   const { id, row, summary, text, frozen } = plan
   const { author, at } = all.by
   yield* pagesOf('plans', [
@@ -84,7 +84,7 @@ function* planPages(plan: RecoveredPlan, all: RecoveredCommittee): Generator<Pag
   )
 }
 
-export async function* archivePages(all: RecoveredCommittee): AsyncGenerator<Page> {
+export async function* archivePages(all: RecoveredCommittee): AsyncGenerator<TablePage> {
   const { committee, people, by } = all
   const plans = [...all.plans.values()]
   yield* pagesOf('committees', [{ id: committee.id, name: committee.name, created_at: by.at }])

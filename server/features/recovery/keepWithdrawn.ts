@@ -2,7 +2,7 @@
 import type { CommitteeId } from '#shared/plan/ids.ts'
 import { isBelow } from '#shared/record/roles.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
-import type { Staged } from '../../store/backup/restore.ts'
+import type { StagedBackup } from '../../store/backup/restore.ts'
 import type { Withdrawal } from '../../store/backup/withdrawals.ts'
 import { includedWorkOf } from '../../store/federation/submissions.ts'
 import type { Session } from '../../store/people/sessions.ts'
@@ -118,7 +118,7 @@ async function repeat(context: Context, one: Withdrawal): Promise<void> {
 /** Revokes every link and token, and repeats the withdrawals. Returns how many tokens worked. It can be run again. */
 export async function keepWithdrawn(
   store: Store,
-  { withdrawals, damage }: Pick<Staged, 'withdrawals' | 'damage'>,
+  { withdrawals, damage }: Pick<StagedBackup, 'withdrawals' | 'damage'>,
   at: number,
 ): Promise<number> {
   const tokens = await revokeAllApiTokens(store, at)

@@ -12,7 +12,7 @@ import { firstBroken } from '#shared/record/journal.ts'
 import { remainderIn } from '#shared/record/remainders.ts'
 import { TEXT_SCHEMA } from '#shared/text/schema.ts'
 import {
-  endLine,
+  recoveryEndLine,
   HeldFile,
   HeldPlan,
   MAX_RECOVERY_LINE_BYTES,
@@ -60,8 +60,8 @@ const OPENS_VALUE = Buffer.from('{[,')
 const FILE_LINE = Buffer.from('{"type":"file"')
 
 /** The heap that the files of one recovery may still take. A few bytes of JSON can take fifty times as many. */
-export type Budget = { bytes: number }
-export const heapBudget = (): Budget => ({ bytes: getHeapStatistics().heap_size_limit / 2 })
+export type HeapBudget = { bytes: number }
+export const heapBudget = (): HeapBudget => ({ bytes: getHeapStatistics().heap_size_limit / 2 })
 
 function heapFor(line: Buffer): number {
   // A file's content is kept outside the heap.
@@ -81,7 +81,7 @@ const isReadable = (event: RawEvent): boolean =>
 function* splitLines(
   name: string,
   bytes: Buffer,
-  budget: Budget,
+  budget: HeapBudget,
 ): Generator<{ line: string; isLast: boolean }> {
   for (let start = 0; start < bytes.length;) {
     const end = bytes.indexOf(LINE_FEED, start)
@@ -111,7 +111,7 @@ async function checkPlan(name: string, { id, text, unsynced, events, seal }: Hel
   if (!events.every(isReadable)) throw new RecoveryError(name, 'newer')
 }
 
-async function parse(name: string, bytes: Buffer, budget: Budget): Promise<RecoveryFile> {
+async function parse(name: string, bytes: Buffer, budget: HeapBudget): Promise<RecoveryFile> {
   const hashes: string[] = []
   let file: RecoveryFile | undefined
   for (const { line, isLast } of splitLines(name, bytes, budget)) {
@@ -121,7 +121,7 @@ async function parse(name: string, bytes: Buffer, budget: Budget): Promise<Recov
       if (version > RECOVERY_VERSION || schema > TEXT_SCHEMA) throw new RecoveryError(name, 'newer')
       file = { ...failFast(RecoveryHeader).parse(json), name, plans: [], files: new Map() }
     } else if (isLast) {
-      if (line !== endLine(hashes, sha256)) break
+      if (line !== recoveryEndLine(hashes, sha256)) break
       for (const plan of file.plans) await checkPlan(name, plan)
       return file
     } else {

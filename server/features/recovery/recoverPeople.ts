@@ -5,7 +5,7 @@ import { isProgramName } from '#shared/record/programs.ts'
 import type { MemberRow } from '#shared/wire/api.ts'
 import type { RecoveryFile } from './readRecoveryFile.ts'
 
-export type Person = MemberRow & { isRemoved?: true; isRoleUnknown?: true }
+export type RecoveredMember = MemberRow & { isRemoved?: true; isRoleUnknown?: true }
 
 const isPerson = ([, name]: [UserId, string]): boolean => !isProgramName(name)
 
@@ -24,10 +24,10 @@ export const withNewestList = (files: readonly RecoveryFile[]): RecoveryFile | u
  * The newest member list decides. Whoever is not on it has left, unless they gave a file or acted after it was fetched.
  * A former member's name is taken only from that list's device: an older one may not know that it was erased.
  */
-export function recoverPeople(files: readonly RecoveryFile[], at: number): Map<UserId, Person> {
+export function recoverPeople(files: readonly RecoveryFile[], at: number): Map<UserId, RecoveredMember> {
   const newest = withNewestList(files)
-  const people = new Map<UserId, Person>()
-  const add = (person: Pick<Person, 'id' | 'name'> & Partial<Person>): void => {
+  const people = new Map<UserId, RecoveredMember>()
+  const add = (person: Pick<RecoveredMember, 'id' | 'name'> & Partial<RecoveredMember>): void => {
     const name = person.name.slice(0, MAX_NAME_LENGTH)
     if (!people.has(person.id))
       people.set(person.id, { role: 'reader', joinedAt: at, listed: false, ...person, name })

@@ -13,7 +13,7 @@ import { failureCode } from '../../lib/errors.ts'
 import { localBackups } from '../../store/backup/dailyList.ts'
 import { typedPath } from '../../store/backup/disk.ts'
 import { inWorker } from '../../store/backup/inWorker.ts'
-import { beginNewEpoch, type Staged } from '../../store/backup/restore.ts'
+import { beginNewEpoch, type StagedBackup } from '../../store/backup/restore.ts'
 import { stagingIn } from '../../store/backup/staging.ts'
 import { ASIDE_PREFIX, swap } from '../../store/backup/swap.ts'
 import { readWithdrawals } from '../../store/backup/withdrawals.ts'
@@ -46,7 +46,7 @@ type Options = {
 type Job = BackupChoice & {
   staging: string
   check: Promise<BackupCheck>
-  staged?: Staged
+  staged?: StagedBackup
   isAnswered?: boolean
 }
 
@@ -117,7 +117,7 @@ export class Restorer {
     if (job.staged.missing.length > 0 && partial !== true) return { failure: 'files-missing' }
     this.job = null
     const result: RestoreResult = { failure: null }
-    const amend = async (store: Store, staged: Staged): Promise<void> => {
+    const amend = async (store: Store, staged: StagedBackup): Promise<void> => {
       await keepWithdrawn(store, staged, now())
       const by = (await listChairs(store)).find(({ chair: { id } }) => id === chair)?.target
       if (by === undefined) return

@@ -9,7 +9,7 @@ import { requirePlan } from '../../features/plans/access.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { type Session, SESSION_MS } from '../../store/people/sessions.ts'
 import type { PlanRecord } from '../../store/text/plans.ts'
-import { validate } from './body.ts'
+import { parseRequestPart } from './body.ts'
 import { errorResponse } from './errors.ts'
 
 /** Whether the request came to the https listener that runs beside an http address. */
@@ -100,7 +100,7 @@ export const requireCaller = async (deps: Deps, c: Context): Promise<Session> =>
 
 /** The plan named in the path, if the caller may see it. Throws ApiError. */
 export async function requirePathPlan(deps: Deps, c: Context, by: Session): Promise<PlanRecord> {
-  const plan = await requirePlan(deps.store, by, validate(PlanParams, c.req.param(), 'path').plan)
+  const plan = await requirePlan(deps.store, by, parseRequestPart(PlanParams, c.req.param(), 'path').plan)
   c.set('plan', plan.id)
   return plan
 }

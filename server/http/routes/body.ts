@@ -67,11 +67,11 @@ export async function readJson<S extends z.ZodType>(
     // The parser's message can quote the body.
     throw malformed('', `Invalid JSON${/(?<= JSON) at position \d{1,10}/u.exec(String(cause))?.[0] ?? ''}`)
   }
-  return validate(schema, json, 'body')
+  return parseRequestPart(schema, json, 'body')
 }
 
 /** Parses part of a request. Throws 'not-found' for the path, and otherwise 'malformed'. */
-export function validate<S extends z.ZodType>(
+export function parseRequestPart<S extends z.ZodType>(
   schema: S,
   value: unknown,
   part: InvalidField['in'],

@@ -10,7 +10,7 @@ import { eventApi } from '#shared/wire/routes/events.ts'
 import { QuotedComment } from '#shared/wire/routes/operations.ts'
 import type { Deps } from '../../features/deps.ts'
 import { takeBackDeclined } from '../../features/operations/decline.ts'
-import { isQuoted, placeComment } from '../../features/operations/placeComment.ts'
+import { isQuotedComment, placeComment } from '../../features/operations/placeComment.ts'
 import { submitEvent } from '../../features/plans/events.ts'
 import { toStream } from '../../lib/toStream.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
@@ -19,7 +19,7 @@ import { isTokenSession } from '../../store/people/tokenSession.ts'
 import { planScope } from '../../store/record/journal.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
-import { readJson, validate } from './body.ts'
+import { readJson, parseRequestPart } from './body.ts'
 import { apiRouter } from './router.ts'
 
 const PAGE_SIZE = 500
@@ -61,9 +61,9 @@ export function eventRoutes(deps: Deps): Hono {
 
   handle(eventApi.append, async ({ c, by, plan }) => {
     const sent = await readJson(c, z.unknown())
-    const proposed = isQuoted(sent)
-      ? await placeComment(store, by, plan.id, validate(QuotedComment, sent, 'body'))
-      : validate(eventApi.append.body, sent, 'body')
+    const proposed = isQuotedComment(sent)
+      ? await placeComment(store, by, plan.id, parseRequestPart(QuotedComment, sent, 'body'))
+      : parseRequestPart(eventApi.append.body, sent, 'body')
     // A page always says who gets a comment.
     if (proposed.body.kind === 'comment' && isTokenSession(by.session))
       proposed.body = withDefaultAudience(proposed.body, by.role, plan.stage)

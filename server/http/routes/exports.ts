@@ -20,7 +20,7 @@ import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
 import type { DownloadedFile, ServerPlugin } from '../../plugins/types.ts'
 import type { Access } from '../../store/people/permissions.ts'
 import { attachment, EXPIRED } from './attachment.ts'
-import { validate } from './body.ts'
+import { parseRequestPart } from './body.ts'
 import { apiRouter } from './router.ts'
 
 const runJob = workerModule<typeof ExportJobs>(
@@ -99,7 +99,7 @@ export function exportRoutes(deps: Deps<ServerPlugin>): Hono {
 
   handle(exportApi.file, ({ c, by, plan, params, query }) => {
     const format = params().format
-    const request = validate(DownloadRequest, { ...query(), format }, 'query')
+    const request = parseRequestPart(DownloadRequest, { ...query(), format }, 'query')
     return send(c, { plan: plan.id, by, request })
   })
 

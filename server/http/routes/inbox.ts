@@ -7,7 +7,7 @@ import { pageOf } from '#shared/wire/paging.ts'
 import { inboxApi, type InboxItem, urgency } from '#shared/wire/routes/inbox.ts'
 import type { Deps } from '../../features/deps.ts'
 import { visiblePlans } from '../../features/plans/access.ts'
-import { titleOf } from '../../features/plans/planRows.ts'
+import { planTitleOf } from '../../features/plans/planRows.ts'
 import type { ServerPlugin } from '../../plugins/types.ts'
 import { planScope } from '../../store/record/journal.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
@@ -28,12 +28,12 @@ export function inboxRoutes(deps: Deps<ServerPlugin>): Hono {
       : []
     for (const plan of await visiblePlans(store, by)) {
       for (const task of added.flatMap((tasks) => tasks.get(plan.id) ?? []))
-        items.push({ plan: plan.id, title: await titleOf(deps, plan), task })
+        items.push({ plan: plan.id, title: await planTitleOf(deps, plan), task })
       // Replaying years of adopted plans would evict the active ones from the state cache.
       if (isAdopted(plan.stage) && !(by.role === 'chair' && (await hasObjections(plan.id)))) continue
       const state = stateFor(await readRecordState(store, plan.id), by)
       for (const task of tasksFor(state, { ...by, at: now() }))
-        items.push({ plan: plan.id, title: await titleOf(deps, plan), task })
+        items.push({ plan: plan.id, title: await planTitleOf(deps, plan), task })
     }
     const paging = query()
     const page = pageOf(paging.limit ? items.toSorted((a, b) => urgency(b) - urgency(a)) : items, paging)

@@ -6,7 +6,7 @@ import { requireLink } from '../../features/people/authorize.ts'
 import { acceptInvite, acceptInviteAsMember } from '../../features/people/invitations.ts'
 import { confirmClaims } from '../../features/people/membership.ts'
 import { requireName } from '../../features/people/names.ts'
-import { titleOf } from '../../features/plans/planRows.ts'
+import { planTitleOf } from '../../features/plans/planRows.ts'
 import type { FailedAttemptLimiter } from '../../ops/limits/failedAttemptLimiter.ts'
 import type { Invite } from '../../store/people/invites.ts'
 import { sessionIn, sessionSecrets } from './auth.ts'
@@ -31,7 +31,8 @@ export function joinRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
       committee: await store.committees.nameOf(invite.committee),
       role: invite.role,
       consultation: invite.consultation || undefined,
-      plan: plan === null ? null : { id: plan.id, title: invite.isFull ? null : await titleOf(deps, plan) },
+      plan:
+        plan === null ? null : { id: plan.id, title: invite.isFull ? null : await planTitleOf(deps, plan) },
       isFull: invite.isFull || undefined,
       // Such a link may be in anybody's hands.
       roster: (invite.consultation || invite.isFull ? [] : await store.members.list(invite.committee))

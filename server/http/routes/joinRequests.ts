@@ -8,7 +8,7 @@ import { decideRequest, requestsFor } from '../../features/people/decideRequests
 import { deviceLabel } from '../../features/people/devices.ts'
 import { requireName } from '../../features/people/names.ts'
 import { canSeePlan } from '../../features/plans/access.ts'
-import { titleOf } from '../../features/plans/planRows.ts'
+import { planTitleOf } from '../../features/plans/planRows.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { clientAddressResolver } from '../../lib/clientAddress.ts'
 import { addressKey, type FailedAttemptLimiter } from '../../ops/limits/failedAttemptLimiter.ts'
@@ -60,7 +60,7 @@ export function joinRequestRoutes(deps: Deps, guesses: FailedAttemptLimiter): Ho
       const record = request.plan && (await store.plans.find(request.plan))
       const plan =
         record && (await canSeePlan(store, by, record.id))
-          ? { id: record.id, title: await titleOf(deps, record) }
+          ? { id: record.id, title: await planTitleOf(deps, record) }
           : null
       rows.push({
         id,

@@ -9,8 +9,8 @@ import { amendedVersion, nextVersion } from '../../features/adoption/versions.ts
 import type { Deps } from '../../features/deps.ts'
 import { visiblePlans } from '../../features/plans/access.ts'
 import { loadFindings } from '../../features/plans/findings.ts'
-import { createPlan, deletePlan } from '../../features/plans/lifecycle.ts'
-import { planRow, planRows, summaryOf, typedPlan } from '../../features/plans/planRows.ts'
+import { createStoredPlan, deletePlan } from '../../features/plans/lifecycle.ts'
+import { planRow, planRows, summaryOf, typedPlanAt } from '../../features/plans/planRows.ts'
 import { runPlanJob } from '../../features/plans/runPlanJob.ts'
 import { audienceOf } from '../../features/plans/sharing.ts'
 import { ApiError, refusedWith } from '../../lib/apiError.ts'
@@ -50,7 +50,7 @@ export function planRoutes(deps: Deps): Hono {
         field: 'first',
         reason: 'Expected a whole, non-empty Yjs update in base64',
       })
-    const { plan, created } = await createPlan(deps, by, input.id, first, input.versionName)
+    const { plan, created } = await createStoredPlan(deps, by, input.id, first, input.versionName)
     if (created) storage.consume(first.update.byteLength)
     if (!created) c.status(200)
     return { plan: await planRow(deps, plan), created }
@@ -89,7 +89,7 @@ export function planRoutes(deps: Deps): Hono {
     const seq = query().at ?? plan.seq
     if (seq > plan.seq) throw new ApiError('not-found')
     if (seq < plan.seq && !maySeeHistory(by.role)) throw new ApiError('not-allowed')
-    const typed = await typedPlan(deps, plan.id, seq, by.user)
+    const typed = await typedPlanAt(deps, plan.id, seq, by.user)
     // Events have no log position, so only the current text is marked.
     const isMarked = seq === plan.seq && maySeeHistory(by.role)
     const open = isMarked ? [...(await readRecordState(store, plan.id)).conflicts.values()] : []

@@ -7,11 +7,11 @@ import { recoveryApi, RecoveryUpload, START_HEADER } from '#shared/wire/routes/r
 import type { Deps } from '../../features/deps.ts'
 import { requireStartLink } from '../../features/people/founding.ts'
 import { visiblePlans } from '../../features/plans/access.ts'
-import { titleOf } from '../../features/plans/planRows.ts'
+import { planTitleOf } from '../../features/plans/planRows.ts'
 import { ApiError, malformed } from '../../lib/apiError.ts'
 import type { FailedAttemptLimiter } from '../../ops/limits/failedAttemptLimiter.ts'
 import { runTextJob } from '../../store/text/texts.ts'
-import { readChunks, validate } from './body.ts'
+import { readChunks, parseRequestPart } from './body.ts'
 import { apiRouter } from './router.ts'
 import { signIn } from './session.ts'
 
@@ -40,7 +40,7 @@ function parseUpload(bytes: Uint8Array): RecoveryUpload {
   } catch {
     throw malformed('', 'The upload is not in lib0’s encoding, or has too many values')
   }
-  return validate(RecoveryUpload, upload, 'body')
+  return parseRequestPart(RecoveryUpload, upload, 'body')
 }
 
 /** Rebuilding a committee from its members' devices, and what those devices ask afterwards. */
@@ -79,7 +79,7 @@ export function recoveryRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono 
     const losses = []
     for (const plan of await visiblePlans(store, by))
       for (const loss of recovery.losses.filter((one) => one.plan === plan.id))
-        losses.push({ ...loss, title: await titleOf(deps, plan) })
+        losses.push({ ...loss, title: await planTitleOf(deps, plan) })
     const name = recovery.byOperator ? null : await store.members.nameOf(recovery.author)
     return { at: recovery.at, by: name, losses }
   })

@@ -6,7 +6,7 @@ import { ApiError } from '../../lib/apiError.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import type { PlanRecord } from '../../store/text/plans.ts'
 import { requireCaller, requirePathPlan, requireSession } from './auth.ts'
-import { readJson, validate } from './body.ts'
+import { readJson, parseRequestPart } from './body.ts'
 
 type Authorized<R extends Route> = R['auth'] extends 'public'
   ? unknown
@@ -55,8 +55,8 @@ export function apiRouter(deps: Deps): ApiRouter {
       const request = {
         ...(await authorize(deps, c, route)),
         c,
-        params: () => params && validate(params, c.req.param(), 'path'),
-        query: () => query && validate(query, c.req.query(), 'query'),
+        params: () => params && parseRequestPart(params, c.req.param(), 'path'),
+        query: () => query && parseRequestPart(query, c.req.query(), 'query'),
         body: () => (body === undefined || isRaw(body) ? undefined : readJson(c, body, route.maxBodyBytes)),
       }
       c.status(route.statuses?.[0] ?? 200)

@@ -92,7 +92,7 @@ const WRITE_TO_TERMINAL = `new (process.getBuiltinModule('tty').WriteStream)(1)
   .write(process.getBuiltinModule('worker_threads').workerData)`
 
 /** `console.log` for a running server. */
-export function print(text: string): void {
+export function printLine(text: string): void {
   if (!process.stdout.isTTY) return stdout.write(`${text}\n`)
   const worker = new Worker(WRITE_TO_TERMINAL, { eval: true, execArgv: [], workerData: `${text}\n` })
   const done: Promise<unknown> = once(worker, 'exit')

@@ -1,7 +1,7 @@
 import { Piscina } from 'piscina'
 
 /** A call of the function `name`, which the module at the URL `filename` exports. */
-export type Task = {
+export type WorkerTask = {
   filename: string
   name: string
   input: unknown
@@ -33,7 +33,7 @@ const IDLE_MS = 60_000
 const RESOURCE_LIMITS = { maxYoungGenerationSizeMb: 16, maxOldGenerationSizeMb: 2_048 }
 
 /** One worker thread, started on demand. It has its own Piscina, so that a task can wait for a particular thread. */
-export class Thread {
+export class WorkerThread {
   state: 'stopped' | 'idle' | 'busy' | 'slow' = 'stopped'
   /** The module that it is probably still loading. A new thread would be no quicker at that. */
   loading: string | null = null
@@ -48,7 +48,7 @@ export class Thread {
   }
 
   /** Runs one task at a time. At its deadline, terminates the thread and rejects with DeadlineError. */
-  async run({ filename, name, input, deadlineMs, isLarge }: Task): Promise<unknown> {
+  async run({ filename, name, input, deadlineMs, isLarge }: WorkerTask): Promise<unknown> {
     clearTimeout(this.idleTimer)
     let isOverdue = false
     const slow = setTimeout(() => this.setState('slow'), SLOW_MS)
@@ -84,7 +84,7 @@ export class Thread {
     }, LOAD_MS)
   }
 
-  private setState(state: Thread['state']): void {
+  private setState(state: WorkerThread['state']): void {
     this.state = state
     this.onChange()
   }

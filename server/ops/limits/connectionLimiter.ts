@@ -8,7 +8,7 @@ import type { RelayMetrics } from '../relayMetrics.ts'
 type Usage = { sockets: number; buffered: number }
 
 /** One connection's reservation. */
-export type Slot = {
+export type ConnectionSlot = {
   /** Counts bytes of an incomplete frame. Returns false if the user is over the limit. */
   addBuffered: (bytes: number) => boolean
   /** Call when the frame is complete. */
@@ -43,7 +43,7 @@ export class ConnectionLimiter {
    * Returns null if the user, session or plan is at its limit. For a person, only people's connections count towards
    * the plan's limit, so programs cannot lock her out.
    */
-  acquire(user: UserId, session: string, plan: PlanId): Slot | null {
+  acquire(user: UserId, session: string, plan: PlanId): ConnectionSlot | null {
     const { socketsPerSession, socketsPerToken, socketsPerPlan } = this.limits
     const isProgram = isTokenSession(session)
     const max = isProgram ? socketsPerToken : socketsPerSession

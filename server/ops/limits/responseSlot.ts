@@ -2,7 +2,7 @@ import type { HttpBindings } from '@hono/node-server'
 import type { Context } from 'hono'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { ApiError } from '../../lib/apiError.ts'
-import type { ConnectionLimiter, Slot } from './connectionLimiter.ts'
+import type { ConnectionLimiter, ConnectionSlot } from './connectionLimiter.ts'
 
 /** Idle timeout for a client that does not read its response. */
 export const RESPONSE_TIMEOUT_MS = 60_000
@@ -17,7 +17,7 @@ export function acquireResponseSlot(
   user: UserId,
   session: string,
   plan: PlanId,
-): Slot {
+): ConnectionSlot {
   const slot = relay.connectionLimiter.acquire(user, session, plan)
   if (slot === null) throw new ApiError('too-many')
   const { outgoing } = c.env as Partial<HttpBindings>

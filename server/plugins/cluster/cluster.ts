@@ -6,7 +6,7 @@ import type { RecordPush } from '../../relay/broadcastBatcher.ts'
 import type { Connection } from '../../relay/connection/connection.ts'
 import type { Room } from '../../relay/room.ts'
 import { Follower } from './follower.ts'
-import type { Bus, Message } from './messages.ts'
+import type { Bus, RelayHint } from './messages.ts'
 
 /** Who is connected to each plan on the other relays. */
 class OnlineUsers {
@@ -38,7 +38,7 @@ const PRESENCE_TTL_MS = 3 * HEARTBEAT_MS
 type ClusterDeps = { store: Store; bus: Bus | null }
 
 /** Keeps one relay's rooms in step with the other relays on the same database (docs/develop/server.md). */
-export class Cluster implements Peers {
+export class RelayCluster implements Peers {
   private readonly online = new OnlineUsers()
   private readonly follower: Follower
   private readonly bus: Bus | null
@@ -72,7 +72,7 @@ export class Cluster implements Peers {
     return this.follower.catchUp([room])
   }
 
-  publish(message: Message): void {
+  publish(message: RelayHint): void {
     this.bus?.publish(message)
   }
 
@@ -110,7 +110,7 @@ export class Cluster implements Peers {
     this.bus?.close()
   }
 
-  private receive(message: Message, sender: string): void {
+  private receive(message: RelayHint, sender: string): void {
     const { rooms } = this.relay
     const room = 'plan' in message && message.plan !== null ? rooms.get(message.plan) : undefined
     switch (message.kind) {

@@ -1,5 +1,5 @@
 import type { ServerPlugin } from '../types.ts'
-import { Cluster } from './cluster.ts'
+import { RelayCluster } from './cluster.ts'
 
 /** Several relays on one PostgreSQL database. */
 export const cluster: ServerPlugin = {
@@ -8,10 +8,10 @@ export const cluster: ServerPlugin = {
       if (redisUrl !== null) log.warn('REDIS_URL is ignored without DATABASE_URL')
       return undefined
     }
-    if (redisUrl === null) return (relay) => new Cluster({ store, bus: null }, relay)
+    if (redisUrl === null) return (relay) => new RelayCluster({ store, bus: null }, relay)
     // The Redis client is loaded only if it is used.
     const { RedisBus } = await import('./redisBus.ts')
     const bus = new RedisBus(redisUrl, await store.meta.epoch(), log)
-    return (relay) => new Cluster({ store, bus }, relay)
+    return (relay) => new RelayCluster({ store, bus }, relay)
   },
 }

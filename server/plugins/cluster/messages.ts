@@ -7,7 +7,7 @@ export const BUS_VERSION = 1
 const PresenceEntry = z.object({ client: z.number(), clock: z.number(), json: z.string(), user: UserId })
 
 /** Hints between relays. Any of them may be lost, and none holds plan text. */
-export const Message = z.discriminatedUnion('kind', [
+export const RelayHint = z.discriminatedUnion('kind', [
   /** The plan's log or journal has grown. */
   z.object({ kind: z.literal('changed'), plan: PlanId }),
   z.object({ kind: z.literal('access') }),
@@ -18,11 +18,11 @@ export const Message = z.discriminatedUnion('kind', [
   /** Asks for the presence in a plan, or in all plans. */
   z.object({ kind: z.literal('query'), plan: PlanId.nullable() }),
 ])
-export type Message = z.infer<typeof Message>
+export type RelayHint = z.infer<typeof RelayHint>
 
 export type Bus = {
-  publish: (message: Message) => void
+  publish: (message: RelayHint) => void
   /** Receives the messages of the other relays. `onConnect` is called again after each outage. */
-  subscribe: (onMessage: (message: Message, relay: string) => void, onConnect: () => void) => void
+  subscribe: (onMessage: (message: RelayHint, relay: string) => void, onConnect: () => void) => void
   close: () => void
 }

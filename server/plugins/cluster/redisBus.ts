@@ -2,13 +2,13 @@ import { Redis } from 'ioredis'
 import type { Logger } from 'pino'
 import { describeFailure } from '../../lib/serviceUrl.ts'
 import { randomId } from '../../store/secrets.ts'
-import { type Bus, BUS_VERSION, Message } from './messages.ts'
+import { type Bus, BUS_VERSION, RelayHint } from './messages.ts'
 
 const RETRY_MS = 500
 /** A connection that answers nothing for this long is replaced. */
 const TIMEOUT_MS = 5_000
 
-const Messages = Message.array()
+const Messages = RelayHint.array()
 
 /** Publishes on one Redis channel per installation. While Redis is down, messages are dropped. */
 export class RedisBus implements Bus {
@@ -18,7 +18,7 @@ export class RedisBus implements Bus {
   private readonly redis: Redis
   private readonly log: Logger
   private readonly url: string
-  private outbox: Message[] = []
+  private outbox: RelayHint[] = []
   private isDown = false
 
   constructor(url: string, epoch: string, log: Logger) {
@@ -39,7 +39,7 @@ export class RedisBus implements Bus {
     this.redis.on('error', this.reportOutage)
   }
 
-  subscribe(onMessage: (message: Message, relay: string) => void, onConnect: () => void): void {
+  subscribe(onMessage: (message: RelayHint, relay: string) => void, onConnect: () => void): void {
     const subscribed = (): void => {
       this.isDown = false
       this.log.info('connected to Redis')
@@ -55,7 +55,7 @@ export class RedisBus implements Bus {
   }
 
   /** The messages of one commit or tick share a Redis command. */
-  publish(message: Message): void {
+  publish(message: RelayHint): void {
     if (this.redis.status === 'ready' && this.outbox.push(message) === 1) queueMicrotask(() => this.flush())
   }
 
@@ -71,7 +71,7 @@ export class RedisBus implements Bus {
     this.outbox = []
   }
 
-  private parse(json: string): Message[] {
+  private parse(json: string): RelayHint[] {
     try {
       return Messages.parse(JSON.parse(json))
     } catch {

@@ -1,12 +1,12 @@
 /** What "Do it for me" does in a frame. It presses the controls that the step's instruction names. */
-import type { Action } from './frameScript.ts'
-import type { Step, Words } from './words.ts'
+import type { VisitorAction } from './frameScript.ts'
+import type { DemoStep, DemoWords } from './words.ts'
 
-export type StepActions = Partial<Record<Step, Action[]>>
+export type StepActions = Partial<Record<DemoStep, VisitorAction[]>>
 
-const button = (label: string): Action => ({ press: 'button, label', label })
+const button = (label: string): VisitorAction => ({ press: 'button, label', label })
 
-export function actionsOf({ goal, comment, labels }: Words): StepActions {
+export function actionsOf({ goal, comment, labels }: DemoWords): StepActions {
   const read = [{ press: '.section-count' }, button(labels.resolve)]
   const adopt = [
     button(labels.submit),

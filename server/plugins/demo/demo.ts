@@ -10,18 +10,18 @@ import { isAttended, openBrowser } from '../../lib/openBrowser.ts'
 import { Config } from '../../lib/config.ts'
 import { exitWith } from '../../lib/errors.ts'
 import { terminalLanguage, tr } from '../../lib/locale.ts'
-import { print } from '../../lib/log/output.ts'
+import { printLine } from '../../lib/log/output.ts'
 import { type Network, startServer } from '../../startServer.ts'
 import { openStore } from '../../store/open.ts'
 import type { ServerPlugin } from '../types.ts'
 import { Device, listenOnLoopback, onlyAt } from './device.ts'
 import { demoRoutes } from './routes.ts'
-import { isLanguage, type Language, WORDS } from './words.ts'
+import { isLanguage, type DemoLanguage, DEMO_WORDS } from './words.ts'
 
 /** A double-clicked demo may have no terminal, so it ends this long after its page was closed. */
 const IDLE_MS = 15 * 60_000
 
-function readFlags(args: readonly string[]): { language: Language; opens: boolean } | null {
+function readFlags(args: readonly string[]): { language: DemoLanguage; opens: boolean } | null {
   try {
     const options = { lang: { type: 'string' }, open: { type: 'boolean' } } as const
     const { lang, open } = parseArgs({ args: [...args], options }).values
@@ -32,7 +32,7 @@ function readFlags(args: readonly string[]): { language: Language; opens: boolea
   }
 }
 
-export async function demo(args: readonly string[], plugins: readonly ServerPlugin[]): Promise<number> {
+export async function runDemo(args: readonly string[], plugins: readonly ServerPlugin[]): Promise<number> {
   const flags = readFlags(args)
   if (flags === null) {
     console.error(`${tr('用法：', 'Usage: ')}gongni demo [--lang zh|en] [--open]`)
@@ -64,7 +64,7 @@ export async function demo(args: readonly string[], plugins: readonly ServerPlug
   network.port = Number(new URL(devices[0]?.origin ?? url).port)
   await server.begin()
 
-  print(`${WORDS[flags.language].started}\n共拟 Gongni: ${url}`)
+  printLine(`${DEMO_WORDS[flags.language].started}\n共拟 Gongni: ${url}`)
   if (flags.opens) await openBrowser(url, process.env)
   return 0
 }

@@ -9,7 +9,7 @@ import type { Listener } from '../../http/listener.ts'
 import { cookieName } from '../../http/routes/auth.ts'
 import type { AppFetch, RunningServer } from '../../startServer.ts'
 import { frameScript } from './frameScript.ts'
-import type { Language } from './words.ts'
+import type { DemoLanguage } from './words.ts'
 
 const SCRIPT_PATH = '/demo.js'
 
@@ -24,7 +24,7 @@ export const onlyAt =
     new URL(request.url).origin === origin() ? fetch(request, env) : new Response(null, { status: 421 })
 
 /** Who uses a device. `block` is the goal that the steps change. */
-export type Seat = { name: string; session: string; language: Language; block: string }
+export type Seat = { name: string; session: string; language: DemoLanguage; block: string }
 
 export class Device {
   origin = ''

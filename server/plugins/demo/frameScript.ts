@@ -1,17 +1,17 @@
 /** What the demo adds to the app's page in each frame. */
 
 /** The goal in the text or in the table, or its section's heading. */
-export type View = 'text' | 'table' | 'heading'
+export type DemoView = 'text' | 'table' | 'heading'
 /** What a visitor would do. `press` is a selector, `label` the control's text, and `unless` its text when it needs no press. */
-export type Action =
+export type VisitorAction =
   | { press: string; label?: string; unless?: string }
   | { goal: string }
   | { comment: string }
   | { figure: string }
 /** From the demo's page to a frame. */
-export type FrameCommand = { isOnline: boolean } | { view: View } | { actions: Action[] } | 'end'
+export type FrameCommand = { isOnline: boolean } | { view: DemoView } | { actions: VisitorAction[] } | 'end'
 /** From a frame to the demo's page. `figure` is the goal's as this member sees it, and `view` the last that was asked for. */
-export type FrameReport = { figure: string; hasConflict: boolean; view: View | undefined }
+export type FrameReport = { figure: string; hasConflict: boolean; view: DemoView | undefined }
 
 type Settings = { page: string; language: string; block: string }
 type TextBlock = { attrs: { id?: string }; textContent: string }
@@ -73,7 +73,7 @@ export function frameScript({ page, language, block }: Settings): void {
   }
 
   /** Returns false while the action's control is not there. */
-  const perform = (action: Action): boolean => {
+  const perform = (action: VisitorAction): boolean => {
     if ('press' in action) {
       if (action.unless !== undefined && find(action.press, action.unless)) return true
       const control = find(`:is(${action.press}):not(:disabled)`, action.label)
@@ -100,11 +100,11 @@ export function frameScript({ page, language, block }: Settings): void {
     return true
   }
 
-  const pathOf = (view: View): string =>
+  const pathOf = (view: DemoView): string =>
     location.pathname.split('/').slice(0, 3).join('/') + (view === 'table' ? '/table' : '')
 
   /** Takes one step towards a view, and says whether that is shown. Tabs load after they are opened. */
-  const arrange = (view: View): boolean => {
+  const arrange = (view: DemoView): boolean => {
     const path = pathOf(view)
     const goal = find(view === 'table' ? `[data-row^="${block} "]` : `[data-id="${block}"]`)
     const closeSheet = find('.comment-sheet-head > button:last-child')
@@ -126,9 +126,9 @@ export function frameScript({ page, language, block }: Settings): void {
     return view !== 'table' && find('.tiptap [data-id]') !== undefined && goal === undefined
   }
 
-  let view: View | undefined
+  let view: DemoView | undefined
   let isArranged = false
-  let actions: Action[] = []
+  let actions: VisitorAction[] = []
   addEventListener('message', ({ origin, data }: MessageEvent<FrameCommand>) => {
     if (origin !== page) return
     if (data === 'end') erase()

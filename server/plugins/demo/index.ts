@@ -11,8 +11,8 @@ export const demo: ServerPlugin = {
         'Show two members taking one plan from draft to adoption; runs on this computer only and keeps no data',
       ),
       load: async () => {
-        const { demo } = await import('./demo.ts')
-        return (args) => demo(args, plugins)
+        const { runDemo } = await import('./demo.ts')
+        return (args) => runDemo(args, plugins)
       },
     },
     sample: {

@@ -3,8 +3,8 @@ import { html, raw } from 'hono/html'
 import { actionsOf } from './actions.ts'
 import type { Device } from './device.ts'
 import { pageScript, type PageSettings, type PageState } from './pageScript.ts'
-import type { Progress, Scene } from './scene.ts'
-import { WORDS } from './words.ts'
+import type { DemoProgress, Scene } from './scene.ts'
+import { DEMO_WORDS } from './words.ts'
 
 type Markup = ReturnType<typeof html>
 
@@ -51,9 +51,9 @@ const STYLE = `
 }
 `
 
-export function pageState({ plan, language }: Scene, { clash, ...progress }: Progress): PageState {
+export function pageState({ plan, language }: Scene, { clash, ...progress }: DemoProgress): PageState {
   if (clash === null) return { ...progress, plan, clash }
-  const words = WORDS[language]
+  const words = DEMO_WORDS[language]
   const { theirs, ours, plain } = clash
   const isNewFigure = [theirs, ours].every((version) => /^\d/u.test(version) && version !== plain)
   return { ...progress, plan, clash: words.clash(clash) + (isNewFigure ? words.plain(plain) : '') }
@@ -64,7 +64,7 @@ export function demoPage(
   devices: readonly Device[],
   appStyle: string,
 ): Markup {
-  const words = WORDS[language]
+  const words = DEMO_WORDS[language]
   const { prompts, buttons, labels, goal } = words
   const [chair = '', member = ''] = seats.map(({ name }) => name)
   const terms = { ...labels, goal, chair, member }

@@ -1,14 +1,14 @@
 import type { StepActions } from './actions.ts'
-import type { FrameCommand, FrameReport, View } from './frameScript.ts'
-import type { Progress } from './scene.ts'
-import type { Step, Words } from './words.ts'
+import type { FrameCommand, FrameReport, DemoView } from './frameScript.ts'
+import type { DemoProgress } from './scene.ts'
+import type { DemoStep, DemoWords } from './words.ts'
 
 /** What the page polls for. `clash` describes the open conflict. */
-export type PageState = Omit<Progress, 'clash'> & { plan: string; clash: string | null }
+export type PageState = Omit<DemoProgress, 'clash'> & { plan: string; clash: string | null }
 
-export type PageSettings = Pick<Words, 'prompts'> & {
+export type PageSettings = Pick<DemoWords, 'prompts'> & {
   plan: string
-  buttons: Partial<Record<Step, string>> & { act: string }
+  buttons: Partial<Record<DemoStep, string>> & { act: string }
   /** What the prompts' braces stand for. */
   terms: Record<string, string>
   actions: StepActions
@@ -20,9 +20,9 @@ export function pageScript({ plan, prompts, buttons, terms, actions }: PageSetti
   /** From these widths the app has its margin (Beside.tsx), and the last look beside the vote's form (SubmitDialog.tsx). */
   const [MARGIN_WIDTH, LOOK_WIDTH] = [940, 900]
   const [CHAIR, MEMBER] = [0, 1]
-  const ON_PHONE = new Set<Step | undefined>(['comment', 'offline', 'edit'])
+  const ON_PHONE = new Set<DemoStep | undefined>(['comment', 'offline', 'edit'])
   /** The steps of each item in the list. */
-  const CHAPTERS: Step[][] = [
+  const CHAPTERS: DemoStep[][] = [
     ['goal', 'row'],
     ['comment', 'readMargin', 'readSheet'],
     ['offline', 'edit', 'reconnect', 'choose', 'lost'],
@@ -41,9 +41,9 @@ export function pageScript({ plan, prompts, buttons, terms, actions }: PageSetti
   /** From each frame, once it has loaded. */
   const reports: (FrameReport | undefined)[] = [undefined, undefined]
   /** The view that each frame was last asked for. */
-  const views: (View | undefined)[] = []
+  const views: (DemoView | undefined)[] = []
   let state: PageState | undefined
-  let step: Step | undefined
+  let step: DemoStep | undefined
   /** The goal's figure when both were last online. */
   let shared = ''
   let hasSeenRow = false
@@ -58,12 +58,12 @@ export function pageScript({ plan, prompts, buttons, terms, actions }: PageSetti
   const figureFor = (index: number): string => String(Number(shared) + (index === CHAIR ? 5 : 10))
   const actor = (): number => (ON_PHONE.has(step) ? MEMBER : CHAIR)
 
-  const viewOf = (index: number, now: Step): View => {
+  const viewOf = (index: number, now: DemoStep): DemoView => {
     if (CHAPTERS[1]?.includes(now)) return 'heading'
     return index === MEMBER && CHAPTERS[0]?.includes(now) ? 'table' : 'text'
   }
 
-  const stepApart = (): Step => {
+  const stepApart = (): DemoStep => {
     const figures = reports.map((report) => report?.figure ?? shared)
     if (shared === '' && !reports.includes(undefined)) return isApart() ? 'reconnect' : 'lost'
     if (isApart()) {
@@ -76,7 +76,7 @@ export function pageScript({ plan, prompts, buttons, terms, actions }: PageSetti
     return step === 'reconnect' && isMerging ? step : 'offline'
   }
 
-  const currentStep = (now: PageState): Step => {
+  const currentStep = (now: PageState): DemoStep => {
     const width = frames[CHAIR]?.clientWidth ?? 0
     if (now.paper !== null) return paper.hidden ? 'adopted' : 'paper'
     if (now.isVoting) return 'voting'

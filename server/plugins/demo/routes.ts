@@ -8,13 +8,13 @@ import type { RunningServer } from '../../startServer.ts'
 import type { Device } from './device.ts'
 import { demoPage, pageState } from './page.ts'
 import { createScene, readProgress } from './scene.ts'
-import { isLanguage, type Language } from './words.ts'
+import { isLanguage, type DemoLanguage } from './words.ts'
 
 /** `devices` is read on each request. `onUse` is called while a page is open. */
 export async function demoRoutes(
   { deps, dist, stop }: RunningServer,
   devices: readonly Device[],
-  language: Language,
+  language: DemoLanguage,
   onUse: () => void,
 ): Promise<Hono> {
   const read = (path: string): string => readFileSync(join(dist ?? '', path), 'utf8')

@@ -19,11 +19,11 @@ import { runExportJob } from '../../features/export/exportJob.ts'
 import { loadPlan } from '../../features/export/loadPlan.ts'
 import { builtIn } from './sample/builtIn.ts'
 import { playScript, sampleYear } from './sample/sample.ts'
-import type { Script } from './sample/script.ts'
+import type { DemoScript } from './sample/script.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { randomId } from '../../store/secrets.ts'
 import type { Seat } from './device.ts'
-import { type Language, WORDS } from './words.ts'
+import { type DemoLanguage, DEMO_WORDS } from './words.ts'
 
 const englishText = (year: number): string => `Oakfield School Staff Association Plan ${year}
 1. Purpose
@@ -39,7 +39,7 @@ September: Welcome lunch for new staff (Owner: Priya Shah)
 December: Annual general meeting (Owner: Helen Carter)
 `
 
-const english = (year: number): Script => ({
+const english = (year: number): DemoScript => ({
   ...builtIn(year),
   committee: 'Oakfield School Staff Association',
   planned: { rule: { ...PRESETS['votes-cast'].rule, attendance: quorumOf(3) } },
@@ -71,12 +71,12 @@ function withBudgets({ front, blocks }: PlanContent, budgets: readonly string[])
 }
 
 /** `goals` are those that the plan began with. The chair has the first seat. */
-export type Scene = { language: Language; plan: PlanId; seats: Seat[]; goals: BlockId[] }
+export type Scene = { language: DemoLanguage; plan: PlanId; seats: Seat[]; goals: BlockId[] }
 
 /** Founds a committee with a draft, and signs in its chair and its first member. */
-export async function createScene({ store, plugins, now }: Deps, language: Language): Promise<Scene> {
+export async function createScene({ store, plugins, now }: Deps, language: DemoLanguage): Promise<Scene> {
   const script = (language === 'en' ? english : builtIn)(sampleYear('draft', new Date(now())))
-  const content = withBudgets(script.content, WORDS[language].budgets)
+  const content = withBudgets(script.content, DEMO_WORDS[language].budgets)
   const { committee, plan } = await playScript({ store, plugins, now }, 'draft', {
     ...script,
     content,
@@ -114,12 +114,12 @@ export function mergeWithPlainYjs(base: string, versions: readonly string[]): st
   return merged.getText().toJSON()
 }
 
-export type Clash = { theirsBy: string; theirs: string; oursBy: string; ours: string; plain: string }
-export type Progress = {
+export type DemoClash = { theirsBy: string; theirs: string; oursBy: string; ours: string; plain: string }
+export type DemoProgress = {
   hasGoal: boolean
   hasComment: boolean
   hasOpenComment: boolean
-  clash: Clash | null
+  clash: DemoClash | null
   hasChosen: boolean
   isVoting: boolean
   /** The adopted plan's HTML file. */
@@ -133,7 +133,7 @@ async function exportPaper({ store, now }: Deps, id: PlanId): Promise<string> {
   return new TextDecoder().decode(file.bytes)
 }
 
-export async function readProgress(deps: Deps, { plan, goals }: Scene): Promise<Progress> {
+export async function readProgress(deps: Deps, { plan, goals }: Scene): Promise<DemoProgress> {
   const { store } = deps
   const { front, blocks } = await store.texts.read(plan, undefined, (doc) => blocksOfDoc(doc))
   const { stage, threads, conflicts, decidedConflicts } = await readRecordState(store, plan)

@@ -1,7 +1,7 @@
 /** The demo's own text. `**` marks emphasis, and the page fills in the names and figures in braces. */
 
-export type Language = 'zh' | 'en'
-export const isLanguage = (name: string | undefined): name is Language => name === 'zh' || name === 'en'
+export type DemoLanguage = 'zh' | 'en'
+export const isLanguage = (name: string | undefined): name is DemoLanguage => name === 'zh' || name === 'en'
 
 type Versions = { theirsBy: string; theirs: string; oursBy: string; ours: string }
 
@@ -128,7 +128,7 @@ const en: typeof zh = {
   ended: 'The demo has ended and its data is gone. You can close this page.',
 }
 
-export type Words = typeof zh
-export type Step = keyof Words['prompts']
+export type DemoWords = typeof zh
+export type DemoStep = keyof DemoWords['prompts']
 
-export const WORDS = { zh, en }
+export const DEMO_WORDS = { zh, en }

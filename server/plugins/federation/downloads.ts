@@ -6,7 +6,7 @@ import type { Session } from '../../store/people/sessions.ts'
 import type { Services } from '../../features/people/authorize.ts'
 import type * as FileJobs from './fileJobs.ts'
 import { loadOverview } from './overview.ts'
-import { loadAdopted, requireSubmission } from './submissions.ts'
+import { loadTextInForce, requireSubmission } from './submissions.ts'
 
 const runJob = workerModule<typeof FileJobs>(new URL('./fileJobs.ts', import.meta.url), {
   deadlineMs: 60_000,
@@ -33,7 +33,7 @@ export async function writeFile(
   return runJob('writeSubmission', { plan, user: by.user }, async () => {
     // It may have been withdrawn while the job was waiting.
     const { committee } = await requireSubmission(store, by, request.submission)
-    const { record, frozen, adoption } = await loadAdopted(store, plan)
+    const { record, frozen, adoption } = await loadTextInForce(store, plan)
     const files = await store.files.findAll(record.id, imageFiles(frozen.document.blocks))
     return { committee: await store.committees.nameOf(committee), frozen, adoption, files }
   })

@@ -6,7 +6,7 @@ import type { Deadlines } from '#shared/plugins/federation/routes/affiliation.ts
 import { returnOf } from '../../store/federation/submissions.ts'
 import type { Store } from '../../store/store.ts'
 import { classify } from './categories.ts'
-import { latestVersion, loadAdopted } from './submissions.ts'
+import { latestVersion, loadTextInForce } from './submissions.ts'
 
 export async function loadDeadlines(
   store: Store,
@@ -21,7 +21,7 @@ export async function loadDeadlines(
     (await store.submissions.ofCommittee(committee))
       .filter(({ year }) => years.has(year))
       .map(async (submission) => {
-        const { record, frozen, adoption } = await loadAdopted(store, submission.plan)
+        const { record, frozen, adoption } = await loadTextInForce(store, submission.plan)
         const { category } = await classify(store, record, frozen.document.title)
         return { year: submission.year, category, adoption, returned: returnOf(submission) }
       }),

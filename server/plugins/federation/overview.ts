@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises'
 import type { CommitteeId } from '#shared/plan/ids.ts'
 import { isMet } from '#shared/plugins/year/progress/goalResult.ts'
-import { countWork, isCounted, type Progress } from '#shared/plugins/year/progress/rollUp.ts'
+import { countWork, isCountedRow, type Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import { isCopied } from '#shared/plugins/year/progress/scores/words.ts'
-import { countScored, totalsOf as scoreTotals } from '#shared/plugins/year/progress/scoreSheet.ts'
+import { countScored, scoreColumnTotals } from '#shared/plugins/year/progress/scoreSheet.ts'
 import {
   type Overview,
   type SubmissionDetail,
@@ -18,7 +18,7 @@ import type { Services } from '../../features/people/authorize.ts'
 import { loadProgress } from '../year/progress/loadProgress.ts'
 import { classify } from './categories.ts'
 import { shareProgress } from './sharedProgress.ts'
-import { loadAdopted } from './submissions.ts'
+import { loadTextInForce } from './submissions.ts'
 
 /** Without what an amendment has dropped. */
 const inForce = (progress: Progress): Progress => ({
@@ -30,7 +30,7 @@ const inForce = (progress: Progress): Progress => ({
 function totalsOf(progress: Progress): Totals {
   const { disclosed, goals, budget, baseline, scores } = progress
   // Goals have a column of their own here.
-  const counts = baseline.tracksTable ? countWork(progress.rows.filter(isCounted)) : progress.counts
+  const counts = baseline.tracksTable ? countWork(progress.rows.filter(isCountedRow)) : progress.counts
   const rows = scores?.rows ?? []
   const [own, copied] = [rows.filter((row) => !isCopied(row)), rows.filter(isCopied)]
   return {
@@ -39,7 +39,7 @@ function totalsOf(progress: Progress): Totals {
     goals: { done: goals.filter(isMet).length, total: goals.length },
     budget: { planned: budget.planned, spent: budget.spent, currency: baseline.currency },
     scores: scores && rows.length > 0 ? scores.total : null,
-    reviews: { own: scoreTotals(own).review, copied: scoreTotals(copied).review },
+    reviews: { own: scoreColumnTotals(own).review, copied: scoreColumnTotals(copied).review },
     scored: {
       all: rows.length,
       self: countScored(rows, 'self'),
@@ -51,7 +51,7 @@ function totalsOf(progress: Progress): Totals {
 
 export async function loadSubmission(store: Store, submission: Submission): Promise<SubmissionDetail> {
   const { id, plan, committee, year, at } = submission
-  const { record, frozen, adoption } = await loadAdopted(store, plan)
+  const { record, frozen, adoption } = await loadTextInForce(store, plan)
   const { kind, category } = await classify(store, record, frozen.document.title)
   const all = kind === 'plan' ? await loadProgress(store, plan) : null
   const progress = all && inForce(all)

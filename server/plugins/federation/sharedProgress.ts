@@ -1,16 +1,16 @@
 /** A plan's progress as its federation sees it. Only adopted words leave the committee, unless the chair includes others (RULES C3). */
-import { digestOf } from '#shared/plan/lib/hash.ts'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import type { AddedWork } from '#shared/plugins/federation/routes/affiliation.ts'
 import { SharedProgress } from '#shared/plugins/federation/schemas.ts'
 import { formatChange, formatWhen } from '#shared/plugins/year/progress/format.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
-import type { Row } from '#shared/plugins/year/progress/rows.ts'
+import type { ProgressRow } from '#shared/plugins/year/progress/rows.ts'
 import type { ScoreRow } from '#shared/plugins/year/progress/scoreSheet.ts'
 
 type Part = { key: string; title: string; quote: string; isAdded: boolean }
 
 /** A row and those merged into it. A row of the plan has its adopted title, and added work the one that it has now. */
-function partsOf({ state }: Progress, row: Row): Part[] {
+function partsOf({ state }: Progress, row: ProgressRow): Part[] {
   const isAdded = (key: string): boolean => state.added.has(key) || state.reports.get(key)?.adds !== undefined
   const head = { ...row, title: isAdded(row.key) ? row.title : row.originalTitle }
   return [head, ...row.merged].map(({ key, title, quote }) => ({
@@ -22,7 +22,8 @@ function partsOf({ state }: Progress, row: Row): Part[] {
 }
 
 /** What is stored of included work. The chair's consent is to these words, so it ends when a member rewrites them. */
-export const consentTo = ({ key, title }: Pick<Part, 'key' | 'title'>): string => `${key} ${digestOf(title)}`
+export const consentTo = ({ key, title }: Pick<Part, 'key' | 'title'>): string =>
+  `${key} ${shortHashOf(title)}`
 
 /** The work and goals that the committee added during the year. */
 export const addedWorkOf = (progress: Progress, included: ReadonlySet<string>): AddedWork[] =>
@@ -37,10 +38,10 @@ const countEvidence = (row: ScoreRow) => ({ ...row, evidence: row.files.length +
 export function shareProgress(progress: Progress, included: ReadonlySet<string>): SharedProgress {
   const { baseline, rows, work, disclosed, scores } = progress
   const { lang } = baseline
-  const shownOf = (row: Row): Part[] =>
+  const shownOf = (row: ProgressRow): Part[] =>
     partsOf(progress, row).filter((part) => !part.isAdded || included.has(consentTo(part)))
-  const isShown = (row: Row): boolean => shownOf(row).length > 0
-  const titleOf = (row: Row): string =>
+  const isShown = (row: ProgressRow): boolean => shownOf(row).length > 0
+  const titleOf = (row: ProgressRow): string =>
     shownOf(row)
       .map(({ title }) => title)
       .join(' + ')

@@ -23,7 +23,7 @@ import { addedWorkOf, consentTo } from './sharedProgress.ts'
 export type AdoptedText = { record: PlanRecord; frozen: FrozenPlan; adoption: Adoption; adoptedAt: number }
 
 /** A document's version in force, or else its last void one. An amendment that is still a draft or on the ballot is never returned. */
-export async function loadAdopted(store: Store, plan: PlanId): Promise<AdoptedText> {
+export async function loadTextInForce(store: Store, plan: PlanId): Promise<AdoptedText> {
   const record = (await upToVersionInForce(store, await adoptedVersions(store, plan))).at(-1)
   const stored = record && (await loadFrozen(store, record.id))
   const adoption = adoptionOf(stored?.round)
@@ -65,7 +65,7 @@ export async function submissionStatus(
   const to = await destination(store, plan)
   if (to === null) return null
   const submission = await store.submissions.ofPlan(to.root)
-  const text = await loadAdopted(store, to.root)
+  const text = await loadTextInForce(store, to.root)
   const year = submission?.year ?? (await suggestYear(store, text))
   const { kind, category } = await classify(store, text.record, text.frozen.document.title)
   const progress = kind === 'plan' && mayInvite(by.role) ? await loadProgress(store, to.root) : null
@@ -105,7 +105,7 @@ export async function setSubmitted(
   const consents = await consentsTo(store, by, id, terms?.includedWork ?? [])
   return actAs(services, by, mayInvite, async (caller, at) => {
     const plan = (await destination(store, await requirePlan(store, caller, id)))?.root
-    if (plan === undefined || (year !== null && (await loadAdopted(store, plan)).adoption.isVoid))
+    if (plan === undefined || (year !== null && (await loadTextInForce(store, plan)).adoption.isVoid))
       throw new ApiError('not-allowed')
     await (year === null
       ? store.submissions.remove(plan)

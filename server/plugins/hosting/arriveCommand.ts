@@ -4,7 +4,7 @@ import { tr } from '../../lib/locale.ts'
 import { checkArrival } from './arrival.ts'
 
 /** `arrive FOLDER` does what `install --from` does with the data, for a server that runs in another way. */
-export const arrive = command({}, async ({ config, positionals: [folder, extra] }) => {
+export const arriveCommand = command({}, async ({ config, positionals: [folder, extra] }) => {
   if (folder === undefined || extra !== undefined || config.url === null)
     throw new CliError(
       tr(

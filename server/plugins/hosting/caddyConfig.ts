@@ -4,9 +4,9 @@ import { dirname, join } from 'node:path'
 import { z } from 'zod'
 import { CliError } from '../../cli/command.ts'
 import { tr } from '../../lib/locale.ts'
-import { linesFor, withLines, withoutLines } from './caddyfile.ts'
+import { linesFor, withLines, withoutCaddyfileLines } from './caddyfile.ts'
 import type { Site } from './places.ts'
-import { attempt, type Outcome, quoted } from './system.ts'
+import { attempt, type ProcessResult, quoted } from './system.ts'
 
 const Strings = z.array(z.string()).default([])
 const Log = z.object({
@@ -35,7 +35,7 @@ const Config = z.object({
 })
 type Config = z.infer<typeof Config>
 
-const configOf = ({ out }: Outcome): Config => Config.parse(JSON.parse(out))
+const configOf = ({ out }: ProcessResult): Config => Config.parse(JSON.parse(out))
 
 const SECRET_FIELDS = ['request>uri', 'request>headers', 'resp_headers']
 
@@ -43,7 +43,7 @@ const SECRET_FIELDS = ['request>uri', 'request>headers', 'resp_headers']
  * Runs a Caddy command on `text` in place of `file`. Imports are relative to the file, so the text lies beside it
  * meanwhile. Texts are Latin-1, which keeps the bytes of a comment in any encoding.
  */
-export function tryCaddyfile(file: string, text: string, program: string, ...args: string[]): Outcome {
+export function tryCaddyfile(file: string, text: string, program: string, ...args: string[]): ProcessResult {
   const trial = join(dirname(file), '.gongni-trial')
   try {
     writeFileSync(trial, text, 'latin1')
@@ -55,7 +55,7 @@ export function tryCaddyfile(file: string, text: string, program: string, ...arg
   }
 }
 
-export const rejectedBy = (file: string, { err }: Outcome): CliError =>
+export const rejectedBy = (file: string, { err }: ProcessResult): CliError =>
   new CliError(
     tr(
       `Caddy 不接受加上共拟之后的 ${file}。请先改正这个文件：\n${quoted(err)}`,
@@ -104,8 +104,8 @@ export type NewCaddyfile = { text: string; added: string }
 /** The server's Caddyfile with our site. Throws CliError if that would take another's site, or log a secret. */
 export function addSite(file: string, before: string, site: Site): NewCaddyfile {
   const { domain } = site
-  const theirs = withoutLines(before)
-  const adapt = (text: string): Outcome => tryCaddyfile(file, text, 'caddy', 'adapt')
+  const theirs = withoutCaddyfileLines(before)
+  const adapt = (text: string): ProcessResult => tryCaddyfile(file, text, 'caddy', 'adapt')
 
   // A file that Caddy rejects is reported below. An empty one is fine once it has our site.
   const old = adapt(theirs)

@@ -12,9 +12,9 @@ const MARKED = new RegExp(String.raw`^[ \t]*${BEGIN}\r?\n(?:(?!${BEGIN})[^])*?${
 const OPTIONS_START = /^[ \t]*\{[ \t]*(?:#.*)?\r?\n/m
 
 /** A Caddyfile has one block of global options, so ours go into the server's. */
-export type Lines = { options: string; site: string }
+export type CaddyfileLines = { options: string; site: string }
 
-export function linesFor({ domain, port }: Site): Lines {
+export function linesFor({ domain, port }: Site): CaddyfileLines {
   const text = readFileSync(join(import.meta.dirname, 'Caddyfile'), 'utf8')
     .replaceAll('{$GONGNI_DOMAIN}', domain)
     .replaceAll('{$GONGNI_UPSTREAM}', `127.0.0.1:${port}`)
@@ -23,7 +23,7 @@ export function linesFor({ domain, port }: Site): Lines {
 }
 
 /** The file as it was before `withLines`, with whatever others have changed since. */
-export function withoutLines(text: string): string {
+export function withoutCaddyfileLines(text: string): string {
   const rest = text.replaceAll(MARKED, '')
   if (rest.includes(BEGIN) || rest.includes(END))
     throw new CliError(
@@ -35,7 +35,7 @@ export function withoutLines(text: string): string {
   return rest === text ? text : rest.replace(/^\{\n\}\n/, '')
 }
 
-export function withLines(theirs: string, { options, site }: Lines): string {
+export function withLines(theirs: string, { options, site }: CaddyfileLines): string {
   const markedOptions = options === '' ? '' : `\t${BEGIN}\n${options}\t${END}\n`
   const markedSite = `${BEGIN}\n${site}${END}\n`
   // A file's only site may go without braces, and must then come last.

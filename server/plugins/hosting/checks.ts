@@ -10,19 +10,19 @@ import { tr } from '../../lib/locale.ts'
 import { schemaOf } from '../../store/backup/prepareFolder.ts'
 import { databaseFile } from '../../store/sqlite/connection.ts'
 import { SCHEMA } from '../../store/sqlite/migrate.ts'
-import { CADDY, COMMAND, DATA, SERVICE, SETTINGS, type Site, UNIT, USER } from './places.ts'
+import { CADDY, COMMAND, DATA, SERVICE, SETTINGS, type Site, SYSTEMD_UNIT, USER } from './places.ts'
 import { MARK } from './serviceFiles.ts'
-import { attempt, readIfAny, run, unitProperty } from './system.ts'
+import { attempt, readIfAny, runProgram, unitProperty } from './system.ts'
 
-export type Host = { platform: string; uid: number | undefined; hasSystemd: boolean }
+export type HostFacts = { platform: string; uid: number | undefined; hasSystemd: boolean }
 
-export const thisHost = (): Host => ({
+export const thisHost = (): HostFacts => ({
   platform: process.platform,
   uid: process.getuid?.(),
   hasSystemd: existsSync('/run/systemd/system'),
 })
 
-export function requireHost({ platform, uid, hasSystemd }: Host): void {
+export function requireHost({ platform, uid, hasSystemd }: HostFacts): void {
   if (platform !== 'linux')
     throw new CliError(
       tr(
@@ -58,7 +58,7 @@ export async function lockInstallation(): Promise<AsyncDisposable> {
 }
 
 export function requireOwnFiles(): void {
-  const other = [UNIT, COMMAND].find((file) => readIfAny(file)?.includes(MARK) === false)
+  const other = [SYSTEMD_UNIT, COMMAND].find((file) => readIfAny(file)?.includes(MARK) === false)
   if (other !== undefined)
     throw new CliError(
       tr(
@@ -90,7 +90,7 @@ export function requirePorts({ port }: Site): void {
     [443, CADDY],
     [port, SERVICE],
   ] as const) {
-    const listeners = run(
+    const listeners = runProgram(
       'ss',
       '--no-header',
       '--listening',

@@ -21,12 +21,12 @@ import {
 import { type Cause, causeBeforeInstall, causeOf, explain } from './diagnosis.ts'
 import { parseDomain } from './domain.ts'
 import { chairLinks } from './links.ts'
-import { DATA, SETTINGS, type Site, UNIT, USER } from './places.ts'
+import { DATA, SETTINGS, type Site, SYSTEMD_UNIT, USER } from './places.ts'
 import { probe, type Sight } from './probe.ts'
 import { installedVersion, isInstalledCopy, ownProgram } from './program.ts'
 import { siteOf } from './serviceFiles.ts'
 import { installSteps, undoSteps } from './steps.ts'
-import { quoted, readIfAny, type Step } from './system.ts'
+import { quoted, readIfAny, type InstallStep } from './system.ts'
 
 const OPTIONS = {
   from: { type: 'string' },
@@ -53,7 +53,11 @@ function numberOf(flag: string, given: string | undefined, min: number, max: num
 }
 
 /** Shows the steps, and runs them if the operator agrees. Returns false after a dry run. */
-async function perform(steps: readonly Step[], notes: readonly string[], values: Values): Promise<boolean> {
+async function perform(
+  steps: readonly InstallStep[],
+  notes: readonly string[],
+  values: Values,
+): Promise<boolean> {
   // The files fill several screens, so they come first and leave the list beside the question.
   for (const { file, text } of steps.flatMap(({ writes }) => writes ?? []))
     console.log(`${tr(`将写入 ${file} 的内容：`, `What will be written to ${file}:`)}\n${quoted(text)}\n`)
@@ -123,7 +127,7 @@ async function installAt(given: string, values: Values): Promise<void> {
   const program = ownProgram()
   await using _lock = await lockInstallation()
   requireOwnFiles()
-  const before = siteOf(readIfAny(UNIT) ?? '')
+  const before = siteOf(readIfAny(SYSTEMD_UNIT) ?? '')
   const site = { domain, port: port ?? before?.port ?? DEFAULT_PORT }
   const url = `https://${domain}`
   const installed = installedVersion()

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { tr } from '../../lib/locale.ts'
 import { CADDY, SERVICE } from './places.ts'
-import type { Answer, Sight } from './probe.ts'
+import type { ProbeResponse, Sight } from './probe.ts'
 import { journalOf, quoted } from './system.ts'
 
 export type Cause =
@@ -16,10 +16,10 @@ export type Cause =
   | 'port-443'
 
 /** Mainland clouds answer for an unfiled domain with a page of their own, or a redirect to one. */
-const isFilingPage = ({ status = 0, location = '', body = '' }: Answer): boolean =>
+const isFilingPage = ({ status = 0, location = '', body = '' }: ProbeResponse): boolean =>
   /webblock|beian/i.test(location) || (status === 403 && /备案|ICP|beian/.test(body))
 
-const redirectsToHttps = ({ location }: Answer, domain: string): boolean =>
+const redirectsToHttps = ({ location }: ProbeResponse, domain: string): boolean =>
   location?.startsWith(`https://${domain}/`) === true
 
 /**
@@ -44,7 +44,7 @@ export function causeOf({ service, caddy, addresses }: Sight, domain: string): C
   if (service.identity === undefined) return 'service'
   if (caddy.error === 'ECONNREFUSED') return 'caddy'
   if (addresses.length === 0) return 'no-dns'
-  const isOurs = ({ identity }: Answer): boolean => identity === service.identity
+  const isOurs = ({ identity }: ProbeResponse): boolean => identity === service.identity
   if (addresses.some(({ http }) => isFilingPage(http))) return 'filing'
   if (addresses.some(({ https }) => https.status !== undefined && !isOurs(https))) return 'elsewhere'
   // A server that the data was copied from has the same identity, but then this one has no certificate.

@@ -21,7 +21,7 @@ export const hosting: ServerPlugin = {
         '接收正在搬家的委员会的数据文件夹，用于容器；请先停止服务器',
         'Take the data folder of a committee that is moving here, as into a container; stop the server first',
       ),
-      load: async () => (await import('./arriveCommand.ts')).arrive,
+      load: async () => (await import('./arriveCommand.ts')).arriveCommand,
     },
   }),
 }

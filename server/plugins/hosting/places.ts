@@ -2,7 +2,7 @@
 
 export const USER = 'gongni'
 export const SERVICE = 'gongni.service'
-export const UNIT = `/etc/systemd/system/${SERVICE}`
+export const SYSTEMD_UNIT = `/etc/systemd/system/${SERVICE}`
 export const SETTINGS = '/etc/gongni/gongni.env'
 export const DATA = '/var/lib/gongni'
 /** Not in /usr/local/bin, where `npm install --global` has its own. Root's PATH has this folder first. */

@@ -11,19 +11,25 @@ const TIMEOUT_MS = 5_000
 const MAX_BODY = 65_536
 
 /** `identity` is set if Gongni answered. `error` is the code of a request that got no answer. */
-export type Answer = { identity?: string; status?: number; location?: string; body?: string; error?: string }
-
-export type Sight = {
-  service: Answer
-  /** https on loopback, with the certificate checked. */
-  caddy: Answer
-  /** http on loopback. */
-  caddyHttp: Answer
-  /** What the name resolves to. Behind a cloud's NAT, none is this server's own. */
-  addresses: { address: string; isOwn: boolean; http: Answer; https: Answer }[]
+export type ProbeResponse = {
+  identity?: string
+  status?: number
+  location?: string
+  body?: string
+  error?: string
 }
 
-function identityIn(body: string): Pick<Answer, 'identity'> {
+export type Sight = {
+  service: ProbeResponse
+  /** https on loopback, with the certificate checked. */
+  caddy: ProbeResponse
+  /** http on loopback. */
+  caddyHttp: ProbeResponse
+  /** What the name resolves to. Behind a cloud's NAT, none is this server's own. */
+  addresses: { address: string; isOwn: boolean; http: ProbeResponse; https: ProbeResponse }[]
+}
+
+function identityIn(body: string): Pick<ProbeResponse, 'identity'> {
   try {
     const { installation, epoch } = ServerStatus.pick({ installation: true, epoch: true }).parse(
       JSON.parse(body),
@@ -34,7 +40,7 @@ function identityIn(body: string): Pick<Answer, 'identity'> {
   }
 }
 
-async function ask(host: string, port: number, domain: string): Promise<Answer> {
+async function ask(host: string, port: number, domain: string): Promise<ProbeResponse> {
   const options = {
     host,
     port,

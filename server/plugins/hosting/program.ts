@@ -16,7 +16,7 @@ import { z } from 'zod'
 import { CliError } from '../../cli/command.ts'
 import { tr } from '../../lib/locale.ts'
 import { CURRENT, PROGRAMS, USER } from './places.ts'
-import { run } from './system.ts'
+import { runProgram } from './system.ts'
 
 const Names = z.record(z.string(), z.string()).default({})
 const Manifest = z.object({
@@ -105,10 +105,10 @@ export function copyProgram(program: Program): string {
   removeUnusedCopies()
   const target = mkdtempSync(join(PROGRAMS, `${program.version}-`))
   copyFiles(program, target)
-  run('chown', '-R', 'root:root', target)
-  run('chmod', '-R', 'u=rwX,go=rX', target)
-  run('sync', '--file-system', target)
-  run('runuser', '-u', USER, '--', join(target, 'node'), join(target, program.entry), '--help')
+  runProgram('chown', '-R', 'root:root', target)
+  runProgram('chmod', '-R', 'u=rwX,go=rX', target)
+  runProgram('sync', '--file-system', target)
+  runProgram('runuser', '-u', USER, '--', join(target, 'node'), join(target, program.entry), '--help')
   return target
 }
 

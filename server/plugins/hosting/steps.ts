@@ -5,7 +5,7 @@ import { tr } from '../../lib/locale.ts'
 import type { Arrival } from './arrival.ts'
 import { loadCaddyfile, readCaddyfile, validateCaddyfile } from './caddy.ts'
 import { addSite } from './caddyConfig.ts'
-import { withoutLines } from './caddyfile.ts'
+import { withoutCaddyfileLines } from './caddyfile.ts'
 import { hasUser } from './checks.ts'
 import {
   CADDY,
@@ -16,54 +16,54 @@ import {
   SERVICE,
   SETTINGS,
   type Site,
-  UNIT,
+  SYSTEMD_UNIT,
   USER,
 } from './places.ts'
 import { copyProgram, isInstalledCopy, type Program, removeUnusedCopies, switchToCopy } from './program.ts'
 import { commandText, SETTINGS_TEXT, unitText } from './serviceFiles.ts'
-import { attempt, readIfAny, replaceFile, run, type Step, unitProperty } from './system.ts'
+import { attempt, readIfAny, replaceFile, runProgram, type InstallStep, unitProperty } from './system.ts'
 
-const userStep = (): Step => ({
+const userStep = (): InstallStep => ({
   says: tr(`新建系统用户 ${USER}。`, `Create the system user ${USER}.`),
   run() {
-    run('groupadd', '--system', '--force', USER)
-    run('useradd', '--system', '--gid', USER, '--home-dir', DATA, '--shell', '/usr/sbin/nologin', USER)
+    runProgram('groupadd', '--system', '--force', USER)
+    runProgram('useradd', '--system', '--gid', USER, '--home-dir', DATA, '--shell', '/usr/sbin/nologin', USER)
   },
 })
 
 /** Only root and the service read it, because it may come to hold a password. */
-const settingsStep = (): Step => ({
+const settingsStep = (): InstallStep => ({
   says: tr(`写入设置文件 ${SETTINGS}。`, `Write the settings file, ${SETTINGS}.`),
   writes: { file: SETTINGS, text: SETTINGS_TEXT },
-  run: () => replaceFile(SETTINGS, SETTINGS_TEXT, { mode: 0o640, gid: Number(run('id', '-g', USER)) }),
+  run: () => replaceFile(SETTINGS, SETTINGS_TEXT, { mode: 0o640, gid: Number(runProgram('id', '-g', USER)) }),
 })
 
 function ownData(): void {
   mkdirSync(DATA, { recursive: true, mode: 0o700 })
   // The folder may be a link to another disk.
-  run('chown', '-R', `${USER}:`, `${DATA}/`)
+  runProgram('chown', '-R', `${USER}:`, `${DATA}/`)
 }
 
-const arrivalStep = ({ summary, take }: Arrival): Step => ({
+const arrivalStep = ({ summary, take }: Arrival): InstallStep => ({
   says: summary,
   async run() {
     const wasRunning = unitProperty(SERVICE, 'MainPID') !== '0'
-    if (existsSync(UNIT)) run('systemctl', 'stop', SERVICE)
+    if (existsSync(SYSTEMD_UNIT)) runProgram('systemctl', 'stop', SERVICE)
     try {
       await take()
     } catch (cause) {
       ownData()
-      if (wasRunning) run('systemctl', 'start', SERVICE)
+      if (wasRunning) runProgram('systemctl', 'start', SERVICE)
       throw cause
     }
   },
 })
 
-export function installSteps(site: Site, program: Program, arrival: Arrival | null): Step[] {
+export function installSteps(site: Site, program: Program, arrival: Arrival | null): InstallStep[] {
   const caddyfile = addSite(CADDYFILE, readCaddyfile(), site)
   const [unit, command] = [unitText(site, program.entry), commandText(site, program.entry)]
   let copy = program.folder
-  const copyStep: Step = {
+  const copyStep: InstallStep = {
     says: tr(
       `把共拟 ${program.version} 和它的 Node 复制到 ${PROGRAMS}。`,
       `Copy Gongni ${program.version} and its Node to ${PROGRAMS}.`,
@@ -79,11 +79,11 @@ export function installSteps(site: Site, program: Program, arrival: Arrival | nu
     ...(isInstalledCopy(program) ? [] : [copyStep]),
     ...(existsSync(SETTINGS) ? [] : [settingsStep()]),
     {
-      says: tr(`写入服务文件 ${UNIT}。`, `Write the service’s unit, ${UNIT}.`),
-      writes: { file: UNIT, text: unit },
+      says: tr(`写入服务文件 ${SYSTEMD_UNIT}。`, `Write the service’s unit, ${SYSTEMD_UNIT}.`),
+      writes: { file: SYSTEMD_UNIT, text: unit },
       run() {
-        replaceFile(UNIT, unit, { mode: 0o644 })
-        run('systemctl', 'daemon-reload')
+        replaceFile(SYSTEMD_UNIT, unit, { mode: 0o644 })
+        runProgram('systemctl', 'daemon-reload')
       },
     },
     ...(arrival === null ? [] : [arrivalStep(arrival)]),
@@ -93,10 +93,10 @@ export function installSteps(site: Site, program: Program, arrival: Arrival | nu
         `Start or restart the service, now and at every boot. Its data is in ${DATA}.`,
       ),
       run() {
-        run('systemctl', 'stop', SERVICE)
+        runProgram('systemctl', 'stop', SERVICE)
         ownData()
         switchToCopy(copy)
-        run('systemctl', 'enable', '--now', SERVICE)
+        runProgram('systemctl', 'enable', '--now', SERVICE)
         removeUnusedCopies()
       },
     },
@@ -118,14 +118,14 @@ export function installSteps(site: Site, program: Program, arrival: Arrival | nu
         // Somebody may have edited the file while the preview waited.
         const { text } = addSite(CADDYFILE, readCaddyfile(), site)
         if (text !== caddyfile.text) validateCaddyfile(text)
-        run('systemctl', 'enable', CADDY)
+        runProgram('systemctl', 'enable', CADDY)
         loadCaddyfile(text, 'reload-or-restart')
       },
     },
   ]
 }
 
-const removal = (path: string, remove = (): void => rmSync(path, { recursive: true })): Step[] =>
+const removal = (path: string, remove = (): void => rmSync(path, { recursive: true })): InstallStep[] =>
   existsSync(path) ? [{ says: tr(`删除 ${path}。`, `Delete ${path}.`), run: remove }] : []
 
 function removeSettings(): void {
@@ -134,31 +134,31 @@ function removeSettings(): void {
 }
 
 /** The user stays, because the next one to get its number would own the data and the backups. */
-export function undoSteps(): Step[] {
-  const site: Step = {
+export function undoSteps(): InstallStep[] {
+  const site: InstallStep = {
     says: tr(
       `从 ${CADDYFILE} 里删去共拟的行，并让 Caddy 载入。`,
       `Take Gongni’s lines out of ${CADDYFILE}, and have Caddy load it.`,
     ),
     run() {
-      const text = withoutLines(readCaddyfile())
+      const text = withoutCaddyfileLines(readCaddyfile())
       // Caddy loads no empty file.
       if (!/^\s*[^\s#]/m.test(text)) attempt('systemctl', 'disable', '--now', CADDY)
       loadCaddyfile(text, 'try-reload-or-restart')
     },
   }
-  const service: Step = {
-    says: tr(`停止服务，删除 ${UNIT}。`, `Stop the service, and delete ${UNIT}.`),
+  const service: InstallStep = {
+    says: tr(`停止服务，删除 ${SYSTEMD_UNIT}。`, `Stop the service, and delete ${SYSTEMD_UNIT}.`),
     run() {
-      run('systemctl', 'disable', '--now', SERVICE)
-      rmSync(UNIT)
-      run('systemctl', 'daemon-reload')
+      runProgram('systemctl', 'disable', '--now', SERVICE)
+      rmSync(SYSTEMD_UNIT)
+      runProgram('systemctl', 'daemon-reload')
     },
   }
   const caddyfile = readCaddyfile()
   return [
-    ...(withoutLines(caddyfile) === caddyfile ? [] : [site]),
-    ...(existsSync(UNIT) ? [service] : []),
+    ...(withoutCaddyfileLines(caddyfile) === caddyfile ? [] : [site]),
+    ...(existsSync(SYSTEMD_UNIT) ? [service] : []),
     ...(readIfAny(SETTINGS) === SETTINGS_TEXT ? removal(SETTINGS, removeSettings) : []),
     ...removal(COMMAND),
     ...removal(PROGRAMS),

@@ -16,7 +16,7 @@ import { CliError } from '../../cli/command.ts'
 import { tr } from '../../lib/locale.ts'
 
 /** One change to the server. The preview prints `says` and `writes`. Running it twice does no harm. */
-export type Step = { says: string; writes?: { file: string; text: string }; run: () => unknown }
+export type InstallStep = { says: string; writes?: { file: string; text: string }; run: () => unknown }
 
 /** After a plain `su`, root's own PATH lacks the sbin folders. */
 const ENVIRONMENT = {
@@ -24,9 +24,9 @@ const ENVIRONMENT = {
   LC_ALL: 'C.UTF-8',
 }
 
-export type Outcome = { isOk: boolean; out: string; err: string }
+export type ProcessResult = { isOk: boolean; out: string; err: string }
 
-export function attempt(program: string, ...args: string[]): Outcome {
+export function attempt(program: string, ...args: string[]): ProcessResult {
   const { status, stdout, stderr, error } = spawnSync(program, args, {
     cwd: '/',
     env: ENVIRONMENT,
@@ -38,7 +38,7 @@ export function attempt(program: string, ...args: string[]): Outcome {
 }
 
 /** Returns the program's output. Throws CliError if it fails. */
-export function run(program: string, ...args: string[]): string {
+export function runProgram(program: string, ...args: string[]): string {
   const { isOk, out, err } = attempt(program, ...args)
   const line = [program, ...args].join(' ')
   if (!isOk) throw new CliError(tr(`${line} 没有成功：${err}`, `${line} failed: ${err}`))
@@ -46,7 +46,7 @@ export function run(program: string, ...args: string[]): string {
 }
 
 export const unitProperty = (unit: string, name: string): string =>
-  run('systemctl', 'show', unit, `--property=${name}`, '--value')
+  runProgram('systemctl', 'show', unit, `--property=${name}`, '--value')
 
 /** The end of a service's log, or nothing if it cannot be read. */
 export const journalOf = (unit: string, lines: number): string[] =>

@@ -33,9 +33,9 @@ export function mcpRoutes(deps: Deps<ServerPlugin>): Hono {
     if (Array.isArray(parsedBody) && !parsedBody.slice(1).every(() => rate.allows(by.user)))
       throw new ApiError('too-many')
     // Most servers never need the SDK, so it is loaded by the first request.
-    const { serve } = await import('./serve.ts')
+    const { serveMcp } = await import('./serve.ts')
     return unlessMoving(deps.store, by.committee, () =>
-      serve({ deps, by, plan: plan.id }, c.req.raw, parsedBody),
+      serveMcp({ deps, by, plan: plan.id }, c.req.raw, parsedBody),
     )
   })
 }

@@ -4,9 +4,9 @@ import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { actOnPlan } from '../../features/plans/access.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { withFlatSchema } from './flatSchema.ts'
-import { type Caller, INSTRUCTIONS, type Tool, TOOLS } from './tools.ts'
+import { type ToolCaller, MCP_INSTRUCTIONS, type McpTool, TOOLS } from './tools.ts'
 
-export type Asker = Omit<Caller, 'plan'> & { plan: Caller['plan']['id'] }
+export type Asker = Omit<ToolCaller, 'plan'> & { plan: ToolCaller['plan']['id'] }
 
 /** The version of the tools. */
 const SERVER = { name: 'gongni', version: '1' }
@@ -30,7 +30,7 @@ const ARGUMENTS: Record<string, string> = {
 
 const json = (value: object): CallToolResult => ({ content: [{ type: 'text', text: JSON.stringify(value) }] })
 
-async function call({ deps, by, plan: id }: Asker, tool: Tool, input: unknown): Promise<CallToolResult> {
+async function call({ deps, by, plan: id }: Asker, tool: McpTool, input: unknown): Promise<CallToolResult> {
   try {
     // The token or the plan may have gone while the body was arriving.
     const plan = await actOnPlan(deps, by, id, async (_caller, record) => record)
@@ -49,7 +49,7 @@ async function call({ deps, by, plan: id }: Asker, tool: Tool, input: unknown): 
 
 function serverFor(asker: Asker): McpServer {
   const capabilities = { tools: { listChanged: false } }
-  const server = new McpServer(SERVER, { instructions: INSTRUCTIONS, capabilities })
+  const server = new McpServer(SERVER, { instructions: MCP_INSTRUCTIONS, capabilities })
   for (const [name, tool] of Object.entries(TOOLS)) {
     const annotations = {
       readOnlyHint: name.startsWith('read_'),
@@ -66,6 +66,6 @@ function serverFor(asker: Asker): McpServer {
   return server
 }
 
-export const serve = (asker: Asker, raw: Request, parsedBody: unknown): Promise<Response> =>
+export const serveMcp = (asker: Asker, raw: Request, parsedBody: unknown): Promise<Response> =>
   // A subscription would outlive its token, and there is nothing to subscribe to.
   createMcpHandler(() => serverFor(asker), { maxSubscriptions: 0 }).fetch(raw, { parsedBody })

@@ -1,6 +1,6 @@
 /** Worker jobs that give a plan's parts the short form in which a model reads them. */
 import { tableBlocksOf } from '#shared/documents/export/tableBlocks.ts'
-import { isBlank } from '#shared/plan/fields/fields.ts'
+import { isBlankValue } from '#shared/plan/fields/fields.ts'
 import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import type { Amount } from '#shared/plan/plan.ts'
 import { type KeptBudgets, withYearBudgets } from '#shared/reading/budget/kept.ts'
@@ -45,7 +45,7 @@ function rowOf(row: TaskRow | CostRow): object {
   const entry = { block, kind, index }
   if (row.kind === 'cost') return { entry, what: cells.title, budget: cells.budget }
   const { status = '' } = row.entry.words ?? {}
-  const fields = { ...cells, due: cells.time, status: isBlank(status) ? '' : status }
+  const fields = { ...cells, due: cells.time, status: isBlankValue(status) ? '' : status }
   return {
     entry,
     section: row.section?.heading,

@@ -10,7 +10,7 @@ import { REMINDER_WORDS } from '#shared/record/reminders/words.ts'
 import { isShareable } from '../../lib/addresses.ts'
 import type { Deps } from '../../features/deps.ts'
 import { consultationUrl, existingConsultationToken } from '../../features/people/consultationLink.ts'
-import { titleOf } from '../../features/plans/planRows.ts'
+import { planTitleOf } from '../../features/plans/planRows.ts'
 import { loadProgress } from '../year/progress/loadProgress.ts'
 import type { Moment } from './moments.ts'
 
@@ -34,7 +34,7 @@ export async function compose(deps: Deps, moment: Moment, locale: Locale): Promi
   const { lang, timeZone } = locale
   const words = REMINDER_WORDS[lang]
   const from = await sender(deps, plan.committee, locale)
-  const title = inert((await titleOf(deps, plan)) ?? '')
+  const title = inert((await planTitleOf(deps, plan)) ?? '')
   const hasLink = isShareable(deps.url())
   const page = `${deps.url()}/plan/${plan.id}`
   const message = (sentence: string, link = page): string => from + sentence + (hasLink ? `\n${link}` : '')

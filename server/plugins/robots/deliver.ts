@@ -5,7 +5,7 @@ import type { Robot } from '../../store/reminders/robots.ts'
 import type { Deps } from '../../features/deps.ts'
 import { compose, fitsOnePost, post } from './compose.ts'
 import { isNight, nextMorning } from './localTime.ts'
-import { isCurrent, type Moment, momentsOf } from './moments.ts'
+import { isWithinPeriod, type Moment, momentsOf } from './moments.ts'
 import { isTemporary, send } from './send.ts'
 
 /** With the test messages, this stays below the services' 20 a minute. */
@@ -88,7 +88,7 @@ export async function deliver(deps: Deps, robot: Robot, { delayMs, stop }: Deliv
   const at = deps.now()
   const morning = nextMorning(at, timeZone)
   const moments = (await momentsOf(deps.store, committee, at, timeZone)).filter(({ from }) => from >= since)
-  const current = moments.filter((moment) => isCurrent(moment, at))
+  const current = moments.filter((moment) => isWithinPeriod(moment, at))
   const waiting = await enqueue(deps, robot, current, at)
   const oldest = current.find(({ key }) => key === waiting[0]?.key)
   if (oldest === undefined) return Math.min(morning, moments.find(({ from }) => from > at)?.from ?? morning)

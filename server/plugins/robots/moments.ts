@@ -34,7 +34,7 @@ type Subject =
 /** A reminder, which is current from `from` until just before `until`. */
 export type Moment = Period & Subject & { plan: PlanRecord }
 
-export const isCurrent = ({ from, until }: Period, at: number): boolean => from <= at && at < until
+export const isWithinPeriod = ({ from, until }: Period, at: number): boolean => from <= at && at < until
 
 /** A day before the deadline, or for the last third of a short period; earlier if the night would swallow it. */
 function lastCall(opensAt: number, closesAt: number, timeZone: string): number | null {

@@ -3,7 +3,7 @@ import { type Reminder, reminderApi } from '#shared/plugins/robots/routes.ts'
 import type { Deps } from '../../features/deps.ts'
 import { compose } from './compose.ts'
 import { connectRobot, removeRobot } from './connect.ts'
-import { isCurrent, momentsOf } from './moments.ts'
+import { isWithinPeriod, momentsOf } from './moments.ts'
 import { serviceOf } from './services.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
@@ -25,7 +25,7 @@ export function reminderRoutes(deps: Deps): Hono {
     const at = now()
     const reminders: Reminder[] = []
     for (const moment of await momentsOf(store, committee, at, locale.timeZone)) {
-      const text = isCurrent(moment, at) ? await compose(deps, moment, locale) : null
+      const text = isWithinPeriod(moment, at) ? await compose(deps, moment, locale) : null
       if (text !== null) reminders.push({ key: moment.key, text, isSent: sent.has(moment.key) })
     }
     return { reminders, failure: robot?.failure ?? null }

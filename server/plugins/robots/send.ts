@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { RobotFailure } from '#shared/record/reminders/robot.ts'
 import type { Deps } from '../../features/deps.ts'
-import { type Message, serviceOf, SERVICES } from './services.ts'
+import { type RobotMessage, serviceOf, SERVICES } from './services.ts'
 import { networkFailure, postJson } from './transport.ts'
 
 const PROXY_AUTHENTICATION_REQUIRED = 407
@@ -27,7 +27,7 @@ function codeOf(text: string): number | null {
 export async function send(
   { robotOrigins, proxy, now }: Pick<Deps, 'robotOrigins' | 'proxy' | 'now'>,
   { address, secret }: { address: string; secret: string },
-  message: Message,
+  message: RobotMessage,
   stop: AbortSignal[] = [],
 ): Promise<RobotFailure | null> {
   // Checked on every use, because the operator may have taken the host off the list.

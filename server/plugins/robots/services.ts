@@ -3,14 +3,14 @@ import { createHmac } from 'node:crypto'
 import type { RobotFailure, RobotService } from '#shared/record/reminders/robot.ts'
 
 /** `id` is the same when a message is sent again because no answer came. */
-export type Message = { id: string; text: string }
+export type RobotMessage = { id: string; text: string }
 
 type Service = {
   origin: string
   /** Matches the path and query of a robot's address. */
   address: RegExp
   /** Signs `url` in place, or the JSON body that it returns. Always plain text, with no mentions. */
-  request: (url: URL, message: Message, secret: string, at: number) => object
+  request: (url: URL, message: RobotMessage, secret: string, at: number) => object
   /** Other codes are 'refused'. */
   errors: Partial<Record<RobotFailure['reason'], number[]>>
   /** The organisation has used up its calls. */

@@ -12,7 +12,7 @@ const TIMEOUT_MS = 10_000
 const MAX_ANSWER_BYTES = 65_536
 
 /** `text` is cut short if it is too long for a robot's answer. */
-export type Answer = { status: number; text: string }
+export type RobotResponse = { status: number; text: string }
 
 /** Made once: it parses every authority's certificate, on the main thread. */
 let secureContext: SecureContext | undefined
@@ -33,7 +33,7 @@ export async function postJson(
   body: object,
   proxy: Proxy | undefined,
   stop: AbortSignal[],
-): Promise<Answer> {
+): Promise<RobotResponse> {
   const signal = AbortSignal.any([AbortSignal.timeout(TIMEOUT_MS), ...stop])
   const headers = { 'content-type': 'application/json; charset=utf-8', 'user-agent': 'Gongni' }
   // The signal does not reach a tunnel that is still being opened, whereas `timeout` does.

@@ -1,6 +1,6 @@
 import { tr } from '../../lib/locale.ts'
 import type { ServerPlugin } from '../types.ts'
-import { keptBudgets, progressSheets, yearDownload } from './export/downloads.ts'
+import { storedKeptBudgets, progressSheets, yearDownload } from './export/downloads.ts'
 import { progressHooks } from './progress/hooks.ts'
 import { scoreHooks } from './progress/scoreHooks.ts'
 import { stageHooks } from './progress/stageHooks.ts'
@@ -14,7 +14,7 @@ export const year: ServerPlugin = {
   eventHooks: [progressHooks, scoreHooks, stageHooks],
   jobs: [storeMissingBaselines],
   sheets: progressSheets,
-  keptBudgets,
+  keptBudgets: storedKeptBudgets,
   download: yearDownload,
   commands: () => ({
     binder: {
@@ -33,7 +33,7 @@ export const year: ServerPlugin = {
         '根据填报记录起草年终或半年总结，输出 Markdown',
         'Draft the year-end or half-year summary and print it as Markdown',
       ),
-      load: async () => (await import('./commands/summary.ts')).summary,
+      load: async () => (await import('./commands/summary.ts')).summaryCommand,
     },
   }),
 }

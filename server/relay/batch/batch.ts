@@ -1,13 +1,13 @@
 import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { Append, LogEntry } from '../../store/text/textStore.ts'
 import { missedLive } from '../connection/stockCopy.ts'
-import type { PlanText } from '../planText.ts'
+import type { RoomText } from '../planText.ts'
 import type { Missed } from '../validate/clash.ts'
 import { scanUpdate } from '../validate/scanUpdate.ts'
 import { groupIntoRows, type BatchRow, isExclusive, toAppend } from './rows.ts'
 import {
-  type Admission,
-  admit,
+  type FrameAdmission,
+  admitFrame,
   conclude,
   type PendingFrame,
   priorRefusal,
@@ -21,10 +21,10 @@ const MAX_JOB_FRAMES = 500
 const MAX_JOB_BYTES = 64 * 1024
 
 /** Live edits cannot make each other stale (WriteGuard). */
-const isLiveEdit = ({ item: { step2, basis }, isStale }: Admission): boolean =>
+const isLiveEdit = ({ item: { step2, basis }, isStale }: FrameAdmission): boolean =>
   !step2 && !isStale && (basis === null || (!basis.exclusive && basis.graceMs > 0))
 
-const isUnconditional = ({ item: { step2, basis, missed }, denied }: Admission): boolean =>
+const isUnconditional = ({ item: { step2, basis, missed }, denied }: FrameAdmission): boolean =>
   (basis === null && missed === null) || (step2 && denied !== null)
 
 /** One plan's frames for one commit, validated in arrival order. */
@@ -32,12 +32,12 @@ export class Batch {
   validated: ValidatedFrame[] = []
   rows: BatchRow[] = []
   private readonly frames: readonly PendingFrame[]
-  private readonly text: PlanText
+  private readonly text: RoomText
   private readonly guard: WriteGuard | null
   /** Set after the store refused a merged row, to find the offending frame. */
   private oneRowPerFrame = false
 
-  constructor(frames: readonly PendingFrame[], text: PlanText, guard: WriteGuard | null) {
+  constructor(frames: readonly PendingFrame[], text: RoomText, guard: WriteGuard | null) {
     this.frames = frames
     this.text = text
     this.guard = guard
@@ -98,8 +98,12 @@ export class Batch {
     this.rows = []
   }
 
-  private admit(item: PendingFrame): Admission {
-    return admit(item, this.guard?.isStale(item, this.text.seq, this.validated) ?? false, this.missedBy(item))
+  private admit(item: PendingFrame): FrameAdmission {
+    return admitFrame(
+      item,
+      this.guard?.isStale(item, this.text.seq, this.validated) ?? false,
+      this.missedBy(item),
+    )
   }
 
   private missedBy({ missed, state }: PendingFrame): Missed | null {
@@ -112,7 +116,7 @@ export class Batch {
     return missedLive([...missed, ...batched])
   }
 
-  private async validateInWorker(first: Admission): Promise<void> {
+  private async validateInWorker(first: FrameAdmission): Promise<void> {
     const admissions = this.fillJob(first)
     const verdicts = await this.text.validateInWorker(
       admissions.map(({ candidate }) => candidate),
@@ -125,7 +129,7 @@ export class Batch {
   }
 
   /** Adds the following frames, as long as their admission cannot depend on the verdicts before them. */
-  private fillJob(first: Admission): Admission[] {
+  private fillJob(first: FrameAdmission): FrameAdmission[] {
     const admissions = [first]
     const at = this.validated.length
     let bytes = first.item.update.byteLength

@@ -1,19 +1,19 @@
 import { ackFrame, deniedFrame, refusedFrame, staleFrame, SYNC, syncFrame } from '#shared/wire/messages.ts'
 import type { RelayMetrics } from '../../ops/relayMetrics.ts'
-import { settle } from '../connection/ackState.ts'
-import type { PlanText } from '../planText.ts'
+import { settleFrame } from '../connection/ackState.ts'
+import type { RoomText } from '../planText.ts'
 import { outcomeOf, type ValidatedFrame } from './validateFrame.ts'
 
 /** Tells the senders of a committed batch what became of their frames, with one ack per connection at the end. */
 export function sendReplies(
   frames: readonly ValidatedFrame[],
-  text: PlanText,
+  text: RoomText,
   metrics: RelayMetrics | null,
 ): void {
   for (const frame of frames) {
     const { state } = frame.item
     const { connection } = state
-    const { ackState, reply } = settle(state.ackState, outcomeOf(frame))
+    const { ackState, reply } = settleFrame(state.ackState, outcomeOf(frame))
     state.ackState = ackState
     if (reply.kind === 'resync') connection.send(syncFrame(SYNC.step1, text.vector()))
     if (reply.kind === 'stale') connection.send(staleFrame())

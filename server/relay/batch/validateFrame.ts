@@ -1,11 +1,11 @@
 import { MAX_FRAME_BYTES, MAX_UPDATE_BYTES } from '#shared/plan/validation/limits.ts'
 import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { Basis } from '#shared/wire/messages.ts'
-import { type Outcome, refusalToWrite } from '../connection/ackState.ts'
+import { type FrameOutcome, refusalToWrite } from '../connection/ackState.ts'
 import type { ConnectionState } from '../connection/connectionState.ts'
 import type { Sent } from '../connection/stockCopy.ts'
 import type { Missed } from '../validate/clash.ts'
-import type { Applied, Candidate, Verdict } from '../validate/textIndex.ts'
+import type { AppliedUpdate, CandidateUpdate, UpdateVerdict } from '../validate/textIndex.ts'
 
 /** A connection is closed after this many rebuilds. Each delays its plan, and a correct client causes none. */
 const MAX_REBUILDS = 4
@@ -29,16 +29,16 @@ export type PendingFrame = {
 export type ValidatedFrame = { item: PendingFrame } & (
   | { kind: 'kept' | 'gap' | 'deferred' | 'stale' }
   | { kind: 'refused'; code: RefusalCode }
-  | ({ kind: 'stored' } & Applied)
+  | ({ kind: 'stored' } & AppliedUpdate)
 )
 export type AcceptedFrame = Extract<ValidatedFrame, { kind: 'stored' }>
 
 /** Whether a frame may be written if it is valid and new. Decided before validation, because Yjs cannot roll back. */
-export type Admission = {
+export type FrameAdmission = {
   item: PendingFrame
   denied: RefusalCode | null
   isStale: boolean
-  candidate: Candidate
+  candidate: CandidateUpdate
 }
 
 /** Why a frame is refused unread, or null. */
@@ -52,7 +52,11 @@ export function refuseApplied(item: PendingFrame, code: RefusalCode): void {
   if (item.state.rebuilds === MAX_REBUILDS) item.state.connection.close(1013, 'too-many')
 }
 
-export function admit(item: PendingFrame, isStale: boolean, missed: Missed | null = null): Admission {
+export function admitFrame(
+  item: PendingFrame,
+  isStale: boolean,
+  missed: Missed | null = null,
+): FrameAdmission {
   const { state, update, step2, isCharged } = item
   const denied = refusalToWrite(state.access, state.connection.schema)
   const candidate = {
@@ -66,7 +70,7 @@ export function admit(item: PendingFrame, isStale: boolean, missed: Missed | nul
 }
 
 /** Combines a frame's admission with the text's verdict, and charges the disk quota. */
-export function conclude({ item, denied, isStale }: Admission, verdict: Verdict): ValidatedFrame {
+export function conclude({ item, denied, isStale }: FrameAdmission, verdict: UpdateVerdict): ValidatedFrame {
   switch (verdict.kind) {
     case 'applied': {
       const { update, clients, deletes, isLive } = verdict
@@ -96,7 +100,7 @@ export function conclude({ item, denied, isStale }: Admission, verdict: Verdict)
   }
 }
 
-export function outcomeOf(validated: ValidatedFrame): Outcome {
+export function outcomeOf(validated: ValidatedFrame): FrameOutcome {
   const { nth, step2 } = validated.item
   if (validated.kind === 'refused') return { kind: 'refused', code: validated.code, nth, step2 }
   return { kind: validated.kind === 'stored' ? 'kept' : validated.kind, nth, step2 }

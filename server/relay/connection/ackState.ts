@@ -25,7 +25,7 @@ export const INITIAL_ACK_STATE: AckState = { settled: 0, held: false, gaps: 0, r
 const MAX_GAPS = 8
 
 /** The result for frame `nth`. `step2` is true for a sync step 2. */
-export type Outcome = { nth: number; step2: boolean } & (
+export type FrameOutcome = { nth: number; step2: boolean } & (
   | { kind: 'kept' }
   | { kind: 'gap' }
   | { kind: 'deferred' }
@@ -42,7 +42,7 @@ export type Reply =
 const NONE: Reply = { kind: 'none' }
 
 /** Returns the next state and the immediate reply. Acks are derived from `settled`. */
-export function settle(ackState: AckState, outcome: Outcome): { ackState: AckState; reply: Reply } {
+export function settleFrame(ackState: AckState, outcome: FrameOutcome): { ackState: AckState; reply: Reply } {
   const { nth, step2 } = outcome
   const { held, refusal } = ackState
   switch (outcome.kind) {

@@ -1,11 +1,11 @@
 import type { UserId } from '#shared/plan/ids.ts'
 
 /** The authenticated user of a connection. */
-export type Person = { user: { id: UserId; name: string }; session: string }
+export type ConnectedUser = { user: { id: UserId; name: string }; session: string }
 
 /** A client connection, over WebSocket or HTTP. */
 export type Connection = {
-  person: Person
+  person: ConnectedUser
   /** The schema that the client edits with, or null for a stock y-websocket client. */
   schema: number | null
   send: (frame: Uint8Array) => void

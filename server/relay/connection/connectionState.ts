@@ -2,7 +2,7 @@ import { MAX_FRAME_BYTES, MAX_READER_FRAME_BYTES } from '#shared/plan/validation
 import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { maySeeHistory } from '#shared/record/permissions.ts'
 import type { Role, Stage } from '#shared/record/roles.ts'
-import type { View } from '#shared/text/digest.ts'
+import type { DocView } from '#shared/text/digest.ts'
 import { SCHEMA_VERSION, TEXT_SCHEMA } from '#shared/text/schema.ts'
 import { type Basis, accessFrame } from '#shared/wire/messages.ts'
 import type { TokenBucket } from '../../ops/limits/tokenBucket.ts'
@@ -35,7 +35,7 @@ export type ConnectionState = {
 
 export type Quotas = { disk: TokenBucket; download: TokenBucket }
 
-export const viewOf = ({ access }: ConnectionState): View =>
+export const permittedView = ({ access }: ConnectionState): DocView =>
   maySeeHistory(access.role) ? 'whole' : 'present'
 
 export const createConnectionState = (

@@ -7,7 +7,7 @@ import {
   emptyLinks,
   mapItems,
   withBlankItems,
-  withValues,
+  withAttributeValues,
 } from '#shared/text/yjsInternals.ts'
 import { scanUpdate } from '../validate/scanUpdate.ts'
 
@@ -44,7 +44,9 @@ async function standingValues(doc: Y.Doc, vector: Uint8Array): Promise<Map<Y.Ite
 export async function presentState(doc: Y.Doc, vector: Uint8Array): Promise<Uint8Array> {
   const values = await standingValues(doc, vector)
   const items = [...mapItems(doc.getMap(FRONT), writersEntriesOf(doc)), ...emptyLinks(doc)]
-  return withBlankItems(items, keyOf, () => withValues(values, () => Y.encodeStateAsUpdate(doc, vector)))
+  return withBlankItems(items, keyOf, () =>
+    withAttributeValues(values, () => Y.encodeStateAsUpdate(doc, vector)),
+  )
 }
 
 function withoutDeleteSet(update: Uint8Array): Uint8Array {
@@ -55,7 +57,7 @@ function withoutDeleteSet(update: Uint8Array): Uint8Array {
 }
 
 /** One update in place of the replica's latest `updates`. It has only their deletions, not the whole history's. */
-export async function presentChange(doc: Y.Doc, updates: readonly Uint8Array[]): Promise<Uint8Array> {
+export async function mergedPresentUpdate(doc: Y.Doc, updates: readonly Uint8Array[]): Promise<Uint8Array> {
   const now = Y.encodeStateVector(doc)
   const before = Y.decodeStateVector(now)
   for (const update of updates)

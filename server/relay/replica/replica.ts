@@ -1,13 +1,18 @@
 import type * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { applyAll, docOf } from '../../store/text/apply.ts'
+import { applyAll, docOfLog } from '../../store/text/apply.ts'
 import { clashes } from '../validate/clash.ts'
 import { areAllDeleted, liveLength, stripKnownDeletions } from '../validate/deleteSet.ts'
-import { type Candidate, type TextIndex, totalLength, type Verdict } from '../validate/textIndex.ts'
+import {
+  type CandidateUpdate,
+  type TextIndex,
+  totalLength,
+  type UpdateVerdict,
+} from '../validate/textIndex.ts'
 import { applyNew, compareClocks, missingPart } from '../validate/validateUpdate.ts'
 
 /** A plan's Yjs document in a worker. It is disposable: the log can rebuild it. */
-export class Replica {
+export class WorkerReplica {
   /** Encoded size of its updates. */
   bytes: number
   private readonly doc: Y.Doc
@@ -15,7 +20,7 @@ export class Replica {
   private unapplied: Uint8Array[] = []
 
   constructor(plan: PlanId, log: readonly Uint8Array[]) {
-    this.doc = docOf(plan, log)
+    this.doc = docOfLog(plan, log)
     this.bytes = log.reduce((sum, { byteLength }) => sum + byteLength, 0)
   }
 
@@ -32,7 +37,7 @@ export class Replica {
   }
 
   /** Validates an update and applies it to the replica and the index. After 'corrupted' only the index is valid. */
-  validate(candidate: Candidate, index: TextIndex): Verdict {
+  validate(candidate: CandidateUpdate, index: TextIndex): UpdateVerdict {
     if (this.clashes(candidate, index)) return { kind: 'refused', code: 'conflict' }
     const summary = index.validate(candidate)
     if (summary.kind === 'applied') this.add(summary.update)
@@ -54,7 +59,7 @@ export class Replica {
     return { kind: 'applied', update, clients, deletes, isLive }
   }
 
-  private clashes({ update, maxBytes, missed }: Candidate, { clocks }: TextIndex): boolean {
+  private clashes({ update, maxBytes, missed }: CandidateUpdate, { clocks }: TextIndex): boolean {
     if (missed === undefined) return false
     const summary = compareClocks(update, (client) => clocks.get(client) ?? 0, maxBytes)
     return summary.kind === 'compared' && clashes(this.current(), update, summary.deletions, missed)

@@ -2,14 +2,14 @@
 import { createHash } from 'node:crypto'
 import * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { digestOf, type View } from '#shared/text/digest.ts'
-import { type Candidate, type IndexData, TextIndex, type Verdict } from '../validate/textIndex.ts'
+import { docDigest, type DocView } from '#shared/text/digest.ts'
+import { type CandidateUpdate, type IndexData, TextIndex, type UpdateVerdict } from '../validate/textIndex.ts'
 import * as present from './presentState.ts'
-import { Replica } from './replica.ts'
+import { WorkerReplica } from './replica.ts'
 import { ReplicaCache } from './replicaCache.ts'
 
 /** The text for a job: the cached replica `base`, if any, plus `updates`. The result is cached as `id`. */
-export type Source = { plan: PlanId; base: number | null; updates: readonly Uint8Array[]; id: number }
+export type ReplicaSource = { plan: PlanId; base: number | null; updates: readonly Uint8Array[]; id: number }
 
 /** A job with several inputs returns early after this long, so that other work gets a turn. */
 const TIME_SLICE_MS = 20
@@ -17,10 +17,10 @@ const TIME_SLICE_MS = 20
 const replicas = new ReplicaCache()
 
 async function withReplica<T>(
-  { plan, base, updates, id }: Source,
-  use: (replica: Replica) => T | Promise<T>,
+  { plan, base, updates, id }: ReplicaSource,
+  use: (replica: WorkerReplica) => T | Promise<T>,
 ): Promise<T | null> {
-  const replica = base === null ? new Replica(plan, updates) : replicas.take(base)
+  const replica = base === null ? new WorkerReplica(plan, updates) : replicas.take(base)
   if (replica === undefined) return null
   if (base !== null) for (const update of updates) replica.add(update)
   const result = await use(replica)
@@ -39,12 +39,12 @@ function* timeSlice<T>(items: readonly T[]): Generator<T> {
 
 /** Returns verdicts for the first candidates, and the index after them. */
 export async function validate(job: {
-  source: Source
+  source: ReplicaSource
   index: IndexData
-  candidates: readonly Candidate[]
-}): Promise<{ verdicts: Verdict[]; index: IndexData } | null> {
+  candidates: readonly CandidateUpdate[]
+}): Promise<{ verdicts: UpdateVerdict[]; index: IndexData } | null> {
   const index = new TextIndex(job.index)
-  const verdicts: Verdict[] = []
+  const verdicts: UpdateVerdict[] = []
   const isCorrupted = await withReplica(job.source, (replica) => {
     for (const candidate of timeSlice(job.candidates)) {
       const verdict = replica.validate(candidate, index)
@@ -59,9 +59,9 @@ export async function validate(job: {
 
 /** Returns what the first state vectors lack. */
 export const diff = (job: {
-  source: Source
+  source: ReplicaSource
   vectors: readonly Uint8Array[]
-  view: View
+  view: DocView
 }): Promise<Uint8Array[] | null> =>
   withReplica(job.source, async (replica) => {
     const encode = job.view === 'whole' ? Y.encodeStateAsUpdate : present.presentState
@@ -71,12 +71,12 @@ export const diff = (job: {
   })
 
 export const presentChange = (job: {
-  source: Source
+  source: ReplicaSource
   updates: readonly Uint8Array[]
 }): Promise<Uint8Array | null> =>
-  withReplica(job.source, (replica) => present.presentChange(replica.current(), job.updates))
+  withReplica(job.source, (replica) => present.mergedPresentUpdate(replica.current(), job.updates))
 
 const sha256 = (content: string): Uint8Array => createHash('sha256').update(content).digest()
 
-export const digest = (job: { source: Source; view: View }): Promise<Uint8Array | null> =>
-  withReplica(job.source, (replica) => digestOf(replica.current(), sha256, job.view))
+export const digest = (job: { source: ReplicaSource; view: DocView }): Promise<Uint8Array | null> =>
+  withReplica(job.source, (replica) => docDigest(replica.current(), sha256, job.view))

@@ -1,13 +1,13 @@
-import type { View } from '#shared/text/digest.ts'
+import type { DocView } from '#shared/text/digest.ts'
 import { digestFrame } from '#shared/wire/messages.ts'
-import { type ConnectionState, viewOf } from '../connection/connectionState.ts'
-import type { PlanText } from '../planText.ts'
+import { type ConnectionState, permittedView } from '../connection/connectionState.ts'
+import type { RoomText } from '../planText.ts'
 
 /** Pending digest requests of one plan (RULES W17). The digest is cached by log position. */
 export class DigestRequests {
   private readonly waiting = new Set<ConnectionState>()
   private readonly inBatch = new Set<ConnectionState>()
-  private readonly cached = new Map<View, { seq: number; frame: Uint8Array }>()
+  private readonly cached = new Map<DocView, { seq: number; frame: Uint8Array }>()
 
   request(state: ConnectionState): void {
     this.waiting.add(state)
@@ -30,9 +30,9 @@ export class DigestRequests {
   }
 
   /** Call after the batch is committed and broadcast. */
-  async respond(text: PlanText): Promise<void> {
+  async respond(text: RoomText): Promise<void> {
     for (const state of this.inBatch) {
-      const view = viewOf(state)
+      const view = permittedView(state)
       let cached = this.cached.get(view)
       if (cached?.seq !== text.seq) {
         cached = {

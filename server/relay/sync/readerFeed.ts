@@ -1,6 +1,6 @@
 import { positionFrame, SYNC, syncFrame } from '#shared/wire/messages.ts'
-import { type ConnectionState, viewOf } from '../connection/connectionState.ts'
-import type { PlanText } from '../planText.ts'
+import { type ConnectionState, permittedView } from '../connection/connectionState.ts'
+import type { RoomText } from '../planText.ts'
 import { RangeSet } from '../validate/rangeSet.ts'
 import { KIND, scanUpdate, STRING } from '../validate/scanUpdate.ts'
 
@@ -41,7 +41,7 @@ export class ReaderFeed {
   ): ReadonlySet<ConnectionState> {
     let mustHold: boolean | undefined
     for (const state of states) {
-      if (viewOf(state) === 'whole') continue
+      if (permittedView(state) === 'whole') continue
       mustHold ??= this.isDue() || !isLive || !isPlainTyping(updates)
       if (!mustHold) break
       this.waiting.add(state)
@@ -55,7 +55,7 @@ export class ReaderFeed {
   }
 
   /** Call after the batch is committed, and before any other response. */
-  async respond(text: PlanText): Promise<void> {
+  async respond(text: RoomText): Promise<void> {
     const states = [...this.waiting]
     const { held } = this
     this.held = []

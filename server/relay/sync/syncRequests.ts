@@ -1,8 +1,8 @@
-import type { View } from '#shared/text/digest.ts'
+import type { DocView } from '#shared/text/digest.ts'
 import { SYNC, syncedFrame, syncFrame } from '#shared/wire/messages.ts'
-import { type ConnectionState, viewOf } from '../connection/connectionState.ts'
+import { type ConnectionState, permittedView } from '../connection/connectionState.ts'
 import { isEmptyVector } from '../connection/stockCopy.ts'
-import type { PlanText } from '../planText.ts'
+import type { RoomText } from '../planText.ts'
 import { fullSyncFrames } from './fullSync.ts'
 
 /** Merging a longer log tail would hold up the main thread. */
@@ -46,14 +46,14 @@ export class SyncRequests {
   }
 
   /** Call after the batch is committed. Runs one job at most, so that edits get a turn; the rest stays due. */
-  async respond(text: PlanText): Promise<void> {
+  async respond(text: RoomText): Promise<void> {
     await this.sendStored(text)
     if (this.present?.seq !== text.seq) this.present = null
     else for (const state of this.firstSyncs('present')) this.send(state, [this.present.frame], text)
     const [first] = this.inBatch.keys()
     if (first === undefined) return
-    const view = viewOf(first)
-    const requests = [...this.inBatch].filter(([state]) => viewOf(state) === view)
+    const view = permittedView(first)
+    const requests = [...this.inBatch].filter(([state]) => permittedView(state) === view)
     const vectors = requests.map(([, vector]) => vector)
     const diffs = await text.diff(vectors, first.connection.person.user.id, view)
     for (const [index, [state, vector]] of requests.entries()) {
@@ -65,14 +65,14 @@ export class SyncRequests {
     }
   }
 
-  private firstSyncs(view: View): ConnectionState[] {
+  private firstSyncs(view: DocView): ConnectionState[] {
     return [...this.inBatch].flatMap(([state, vector]) =>
-      isEmptyVector(vector) && viewOf(state) === view ? state : [],
+      isEmptyVector(vector) && permittedView(state) === view ? state : [],
     )
   }
 
   /** A writer's first sync gets the stored bytes, which needs no replica. They hold deleted words (RULES W20). */
-  private async sendStored(text: PlanText): Promise<void> {
+  private async sendStored(text: RoomText): Promise<void> {
     const requests = this.firstSyncs('whole')
     if (requests.length === 0) return
     const stored = await text.stored()
@@ -81,7 +81,7 @@ export class SyncRequests {
     for (const state of requests) this.send(state, frames, text)
   }
 
-  private send(state: ConnectionState, frames: readonly Uint8Array[], text: PlanText): void {
+  private send(state: ConnectionState, frames: readonly Uint8Array[], text: RoomText): void {
     const { connection, download, basis } = state
     const vector = this.inBatch.get(state)
     this.inBatch.delete(state)

@@ -1,11 +1,11 @@
 import type { PlanId } from '#shared/plan/ids.ts'
 import { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { ackFrame, MESSAGE, SYNC } from '#shared/wire/messages.ts'
-import type { Connection, Person } from '../connection/connection.ts'
+import type { Connection, ConnectedUser } from '../connection/connection.ts'
 import type { Relay } from '../relay.ts'
 import type { Room } from '../room.ts'
 
-type Requester = { plan: PlanId; person: Person; schema: number }
+type Requester = { plan: PlanId; person: ConnectedUser; schema: number }
 
 export type ExchangeResult = { frames: Uint8Array[] } | { refusal: RefusalCode }
 

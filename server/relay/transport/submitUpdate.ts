@@ -3,12 +3,12 @@ import type { PlanId } from '#shared/plan/ids.ts'
 import { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { basisFrame, MESSAGE, readAck, readRefused, SYNC, syncFrame } from '#shared/wire/messages.ts'
-import type { Person } from '../connection/connection.ts'
+import type { ConnectedUser } from '../connection/connection.ts'
 import type { Relay } from '../relay.ts'
 import { exchange } from './httpExchange.ts'
 
 /** An update that a worker made on the text at log position `seq`. */
-export type Submission = {
+export type SubmittedUpdate = {
   seq: number
   update: Uint8Array
   /** The text's state vector with the update, which keeps the relay's answer short. */
@@ -24,8 +24,8 @@ export type Submitted = { seq: number } | { refusal: RefusalCode } | 'retry'
 export async function submitUpdate(
   relay: Relay,
   plan: PlanId,
-  person: Person,
-  { seq, update, vector, graceMs = 0 }: Submission,
+  person: ConnectedUser,
+  { seq, update, vector, graceMs = 0 }: SubmittedUpdate,
 ): Promise<Submitted> {
   const result = await exchange(relay, { plan, person, schema: SCHEMA_VERSION }, [
     basisFrame({ seq, graceMs, exclusive: true, madeAt: 0 }),

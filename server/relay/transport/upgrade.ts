@@ -3,11 +3,11 @@ import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
-import type { Person } from '../connection/connection.ts'
+import type { ConnectedUser } from '../connection/connection.ts'
 import { offeredSchema } from './webSocket.ts'
 
 /** The user and plan that a route authorised for an upgrade. */
-export type Admitted = { person: Person; plan: PlanId }
+export type Admitted = { person: ConnectedUser; plan: PlanId }
 
 /** Passed to the routes. A route accepts the upgrade by calling `admit`. */
 export type UpgradeContext = { incoming: IncomingMessage; admit: (as: Admitted) => void }

@@ -8,9 +8,9 @@ import {
 } from '#shared/plan/validation/limits.ts'
 import { MESSAGE, SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
 import type { Backpressure } from '../../ops/limits/backpressure.ts'
-import type { ConnectionLimiter, Slot } from '../../ops/limits/connectionLimiter.ts'
+import type { ConnectionLimiter, ConnectionSlot } from '../../ops/limits/connectionLimiter.ts'
 import { isTokenSession } from '../../store/people/tokenSession.ts'
-import type { Connection, Person } from '../connection/connection.ts'
+import type { Connection, ConnectedUser } from '../connection/connection.ts'
 import type { Relay } from '../relay.ts'
 import type { Room } from '../room.ts'
 import { OUTDATED_PAGE, schemaFor } from './outdatedPage.ts'
@@ -45,7 +45,13 @@ function closeAndPause(socket: WebSocket, code: number, reason: string): void {
 }
 
 /** Adapts a WebSocket to a Connection. `onClose` runs when the relay closes it. */
-function wrapSocket(socket: WebSocket, stream: Duplex, person: Person, slot: Slot, onClose: () => void) {
+function wrapSocket(
+  socket: WebSocket,
+  stream: Duplex,
+  person: ConnectedUser,
+  slot: ConnectionSlot,
+  onClose: () => void,
+) {
   let isAlive = true
   let maxFrameBytes = MAX_READER_FRAME_BYTES
   let buffered = 0
@@ -124,7 +130,7 @@ function wrapSocket(socket: WebSocket, stream: Duplex, person: Person, slot: Slo
 export async function connect(
   socket: WebSocket,
   stream: Duplex,
-  { person, plan }: { person: Person; plan: PlanId },
+  { person, plan }: { person: ConnectedUser; plan: PlanId },
   relay: Pick<Relay, 'join' | 'leave' | 'backpressureFor'> & {
     connectionLimiter: Pick<ConnectionLimiter, 'acquire'>
   },

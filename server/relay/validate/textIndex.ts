@@ -5,7 +5,7 @@ import { type CacheData, FastPathCache } from './fastPathCache.ts'
 import { scanUpdate } from './scanUpdate.ts'
 import { compareClocks, type UpdateSummary } from './validateUpdate.ts'
 
-export type Candidate = {
+export type CandidateUpdate = {
   update: Uint8Array
   maxBytes: number
   /** Classify the update without applying it. */
@@ -16,7 +16,7 @@ export type Candidate = {
   missed?: Missed
 }
 
-export type Applied = {
+export type AppliedUpdate = {
   /** The part of the update that is new. */
   update: Uint8Array
   clients: readonly number[]
@@ -26,8 +26,8 @@ export type Applied = {
   isLive: boolean
 }
 
-export type Verdict =
-  | ({ kind: 'applied' } & Applied)
+export type UpdateVerdict =
+  | ({ kind: 'applied' } & AppliedUpdate)
   /** New, but a dry run or barred. */
   | { kind: 'withheld'; clients: readonly number[] }
   /** 'corrupted': it proved invalid while being applied, so the replica is lost. */
@@ -55,7 +55,7 @@ export class TextIndex {
   }
 
   /** Validates and records an update. Returns its summary instead if only a replica can decide. */
-  validate({ update, maxBytes, dryRun, barredClients }: Candidate): Verdict | UpdateSummary {
+  validate({ update, maxBytes, dryRun, barredClients }: CandidateUpdate): UpdateVerdict | UpdateSummary {
     const summary = compareClocks(update, (client) => this.clocks.get(client) ?? 0, maxBytes)
     if (summary.kind !== 'compared') return summary
     const { structs, deletions, next } = summary

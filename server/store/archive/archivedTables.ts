@@ -150,7 +150,7 @@ export const ARCHIVED = {
 
 export type TableName = keyof typeof ARCHIVED
 export const TABLE_NAMES = Object.keys(ARCHIVED) as TableName[]
-export type Page = { table: TableName; rows: SqlRow[] }
+export type TablePage = { table: TableName; rows: SqlRow[] }
 
 /** Every other table, with the reason. A new table belongs either here or in ARCHIVED. */
 export const EXCLUDED: Record<

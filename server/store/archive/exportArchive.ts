@@ -6,10 +6,10 @@ import { Seal, transferText } from '#shared/record/adoption/seal.ts'
 import { publicKeyOf, signText } from '../adoption/ed25519.ts'
 import type { SqlRow } from '../backup/readPages.ts'
 import type { Database } from '../database.ts'
-import { Meta } from '../meta.ts'
+import { InstallationMeta } from '../meta.ts'
 import { connectDatabase } from '../open.ts'
-import { Journal, planScope } from '../record/journal.ts'
-import type { Page } from './archivedTables.ts'
+import { JournalStore, planScope } from '../record/journal.ts'
+import type { TablePage } from './archivedTables.ts'
 import { encodeArchive } from './format.ts'
 import { readCommittee } from './readCommittee.ts'
 
@@ -17,15 +17,15 @@ export type ExportRequest = { location: string; committee: CommitteeId; exported
 
 /** Seals from an earlier server already have that server's transfer signature. */
 async function signTransfer(db: Database, row: SqlRow): Promise<SqlRow> {
-  const key = await new Meta(db).signingKey()
+  const key = await new InstallationMeta(db).signingKey()
   if (key === null || typeof row['seal'] !== 'string') return row
   const seal = Seal.parse(JSON.parse(row['seal']))
   if (seal.key !== publicKeyOf(key)) return row
-  const transfer = signText(key, transferText(seal, await new Journal(db).all(planScope(seal.plan))))
+  const transfer = signText(key, transferText(seal, await new JournalStore(db).all(planScope(seal.plan))))
   return { ...row, seal: JSON.stringify({ ...seal, transfer }) }
 }
 
-async function* exportedPages(db: Database, committee: CommitteeId): AsyncGenerator<Page> {
+async function* exportedPages(db: Database, committee: CommitteeId): AsyncGenerator<TablePage> {
   for await (const { table, rows } of readCommittee(db, committee))
     yield {
       table,
@@ -41,7 +41,7 @@ export async function exportArchive(
   const db = await connectDatabase(location)
   try {
     const schema = await db.maintenance.schemaVersion()
-    const stampSecret = await new Meta(db).stampSecret(header.committee)
+    const stampSecret = await new InstallationMeta(db).stampSecret(header.committee)
     await db.readTransaction(async () =>
       pipeline(
         encodeArchive({ schema, ...header, stampSecret }, exportedPages(db, header.committee)),

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { CommitteeId } from '#shared/plan/ids.ts'
 import type { SqlRow } from '../backup/readPages.ts'
-import { ARCHIVED, type Page, TABLE_NAMES } from './archivedTables.ts'
+import { ARCHIVED, type TablePage, TABLE_NAMES } from './archivedTables.ts'
 import { ArchiveError } from './archiveError.ts'
 
 const FORMAT = 'gongni-archive'
@@ -34,7 +34,10 @@ const encodeRow = (row: SqlRow): SqlRow =>
     ]),
   )
 
-export async function* encodeArchive(header: Header, pages: AsyncIterable<Page>): AsyncGenerator<string> {
+export async function* encodeArchive(
+  header: Header,
+  pages: AsyncIterable<TablePage>,
+): AsyncGenerator<string> {
   yield encodeLine({ format: FORMAT, version: VERSION, ...header })
   let count = 0
   for await (const { table, rows } of pages) {
@@ -61,7 +64,7 @@ async function* parseLines(chunks: AsyncIterable<Buffer>): AsyncGenerator {
   if (size > 0) throw new ArchiveError('damaged', 'the last line is incomplete')
 }
 
-async function* decodeRows(lines: AsyncGenerator): AsyncGenerator<Page> {
+async function* decodeRows(lines: AsyncGenerator): AsyncGenerator<TablePage> {
   let count = 0
   for await (const json of lines) {
     const line = Line.safeParse(json).data
@@ -82,7 +85,7 @@ async function* decodeRows(lines: AsyncGenerator): AsyncGenerator<Page> {
 export async function decodeArchive(
   chunks: AsyncIterable<Buffer>,
   schema: number,
-): Promise<Header & { pages: AsyncIterable<Page> }> {
+): Promise<Header & { pages: AsyncIterable<TablePage> }> {
   const lines = parseLines(chunks)
   const first = Versioned.safeParse((await lines.next().catch(() => null))?.value).data
   if (first === undefined) throw new ArchiveError('not-an-archive')

@@ -9,19 +9,19 @@ import { errorCode, errorMessage } from '../../lib/errors.ts'
 import { prepareFolder } from '../backup/prepareFolder.ts'
 import { untyped } from '../backup/readPages.ts'
 import type { Database } from '../database.ts'
-import { Meta } from '../meta.ts'
+import { InstallationMeta } from '../meta.ts'
 import { connectDatabase, openDatabase } from '../open.ts'
 import { ArchiveError } from './archiveError.ts'
 import { decodeArchive } from './format.ts'
 import { insertPages } from './insertPages.ts'
 import { readCommittee } from './readCommittee.ts'
-import { type Staged, stagePages } from './stageArchive.ts'
+import { type StagedCommittee, stagePages } from './stageArchive.ts'
 
 /** Ids are signed and hashed, so one that is taken cannot be replaced. */
 async function checkCollisions(
   target: Database,
   staging: Database,
-  { committee, references }: Staged,
+  { committee, references }: StagedCommittee,
 ): Promise<void> {
   const find = (table: string, column: string, id: string) =>
     untyped(target).selectFrom(table).selectAll().where(column, '=', id).limit(1).executeTakeFirst()
@@ -40,7 +40,7 @@ async function checkCollisions(
   }
 }
 
-type StagedArchive = Staged & { stampSecret: string | undefined }
+type StagedArchive = StagedCommittee & { stampSecret: string | undefined }
 
 async function stageFile(staging: Database, path: string, at: number): Promise<StagedArchive> {
   // Errors surface where the chunks are read.
@@ -61,7 +61,7 @@ function asArchiveError(cause: unknown): never {
 }
 
 /** Fills a temporary database by `stage`, and keeps it while `use` runs. */
-export async function withStaged<T, S extends Staged>(
+export async function withStaged<T, S extends StagedCommittee>(
   stage: (staging: Database) => Promise<S>,
   use: (staging: Database, staged: S) => Promise<T>,
 ): Promise<T> {
@@ -76,7 +76,7 @@ export async function withStaged<T, S extends Staged>(
 }
 
 /** Verifies an archive in a temporary database, then adds it to the store at `location` in one transaction. */
-export const importArchive = (path: string, location: string, at: number): Promise<Staged> =>
+export const importArchive = (path: string, location: string, at: number): Promise<StagedCommittee> =>
   withStaged(
     (staging) => stageFile(staging, path, at),
     async (staging, { stampSecret, ...staged }) => {
@@ -86,7 +86,8 @@ export const importArchive = (path: string, location: string, at: number): Promi
       const copy = async (): Promise<void> => {
         await checkCollisions(target, staging, staged)
         await insertPages(target, readCommittee(staging, committee))
-        if (stampSecret !== undefined) await new Meta(target).setStampSecret(committee, stampSecret)
+        if (stampSecret !== undefined)
+          await new InstallationMeta(target).setStampSecret(committee, stampSecret)
       }
       await target.transaction(copy, { committee }).finally(target.maintenance.close)
       return staged

@@ -1,7 +1,7 @@
 import { deferForeignKeys, type SqlRow, untyped } from '../backup/readPages.ts'
 import type { Database } from '../database.ts'
 import { prepareBulk } from '../prepare.ts'
-import type { Page } from './archivedTables.ts'
+import type { TablePage } from './archivedTables.ts'
 
 async function allocateLogIds(db: Database, count: number): Promise<number[]> {
   if (db.engine === 'postgres') {
@@ -21,7 +21,7 @@ async function allocateLogIds(db: Database, count: number): Promise<number[]> {
 }
 
 /** Inserts a committee's rows in the caller's transaction, and rebuilds the log's links. It never updates a row. */
-export async function insertPages(db: Database, pages: AsyncIterable<Page>): Promise<void> {
+export async function insertPages(db: Database, pages: AsyncIterable<TablePage>): Promise<void> {
   const inserters = new Map<string, (rows: SqlRow[]) => Promise<void>>()
   const insert = (table: string, rows: SqlRow[]): Promise<void> => {
     const inserter =

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { CommitteeId } from '#shared/plan/ids.ts'
 import { readPages, type SqlRow } from '../backup/readPages.ts'
 import type { Database } from '../database.ts'
-import { ARCHIVED, type Page, TABLE_NAMES, type TableName } from './archivedTables.ts'
+import { ARCHIVED, type TablePage, TABLE_NAMES, type TableName } from './archivedTables.ts'
 import { References } from './references.ts'
 
 async function* readTable(
@@ -26,7 +26,7 @@ async function* readTable(
 }
 
 /** All archived rows of one committee. Call it in a read transaction if the database is in use. */
-export async function* readCommittee(db: Database, committee: CommitteeId): AsyncGenerator<Page> {
+export async function* readCommittee(db: Database, committee: CommitteeId): AsyncGenerator<TablePage> {
   const references = new References(committee)
   for (const table of TABLE_NAMES)
     for await (const rows of readTable(db, table, committee, references)) {

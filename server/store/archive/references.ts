@@ -1,7 +1,7 @@
 import type { CommitteeId, PlanId } from '#shared/plan/ids.ts'
 import { StoredVersion } from '../history/versions.ts'
 import { committeeScope, planScope } from '../record/journal.ts'
-import { ARCHIVED, type IdKind, type Page } from './archivedTables.ts'
+import { ARCHIVED, type IdKind, type TablePage } from './archivedTables.ts'
 
 /** Collects the ids that a committee's rows mention. */
 export class References {
@@ -23,7 +23,7 @@ export class References {
     if (kind === 'user') this.add('author', id)
   }
 
-  collect({ table, rows }: Page, only?: readonly IdKind[]): void {
+  collect({ table, rows }: TablePage, only?: readonly IdKind[]): void {
     for (const row of rows) {
       for (const [column, kind] of Object.entries(ARCHIVED[table].ids))
         if (only?.includes(kind) ?? true) this.add(kind, row[column])

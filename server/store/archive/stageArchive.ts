@@ -5,12 +5,12 @@ import { Seal } from '#shared/record/adoption/seal.ts'
 import type { SqlRow } from '../backup/readPages.ts'
 import type { Database } from '../database.ts'
 import { Store } from '../store.ts'
-import type { Page } from './archivedTables.ts'
+import type { TablePage } from './archivedTables.ts'
 import { ArchiveError } from './archiveError.ts'
 import { insertPages } from './insertPages.ts'
 import { References } from './references.ts'
 
-export type Staged = {
+export type StagedCommittee = {
   committee: CommitteeId
   plans: number
   /** The public keys that sealed its adopted plans. */
@@ -26,10 +26,10 @@ function checkFile({ hash, type, size, bytes }: SqlRow): void {
 
 /** Passes the pages through, and fails at the end if they mention an id that the archive does not define. */
 async function* checkPages(
-  pages: AsyncIterable<Page>,
+  pages: AsyncIterable<TablePage>,
   committee: CommitteeId,
   references: References,
-): AsyncGenerator<Page> {
+): AsyncGenerator<TablePage> {
   const defined = new References(committee)
   for await (const page of pages) {
     references.collect(page)
@@ -62,13 +62,13 @@ async function sealKeys({ query }: Database): Promise<string[]> {
   return [...new Set(seals.flatMap((seal) => [seal, ...(seal.corrections ?? [])]).map(({ key }) => key))]
 }
 
-type Content = { committee: CommitteeId; exportedAt: number; pages: AsyncIterable<Page> }
+type Content = { committee: CommitteeId; exportedAt: number; pages: AsyncIterable<TablePage> }
 
 export async function stagePages(
   db: Database,
   { committee, exportedAt, pages }: Content,
   at: number,
-): Promise<Staged> {
+): Promise<StagedCommittee> {
   const references = new References(committee)
   await db.transaction(() => insertPages(db, checkPages(pages, committee, references)))
   const store = new Store(db)

@@ -4,12 +4,12 @@ import { tr } from '../../lib/locale.ts'
 import type { Database } from '../database.ts'
 import { connectDatabase } from '../open.ts'
 import { prepareBulk } from '../prepare.ts'
-import { deferForeignKeys, readPages, type SqlRow, type Table, untyped } from './readPages.ts'
+import { deferForeignKeys, readPages, type SqlRow, type TableShape, untyped } from './readPages.ts'
 
-export type Copied = { table: string; rows: number; digest: string }
+export type CopiedTable = { table: string; rows: number; digest: string }
 
 /** `heads` comes last, because it points into `log`. */
-async function tablesOf(sqlite: Database): Promise<Table[]> {
+async function tablesOf(sqlite: Database): Promise<TableShape[]> {
   const { rows } = await sqlite.execute<{ table: string; name: string; pk: number }>(
     `SELECT t.name AS "table", c.name, c.pk FROM sqlite_master t, pragma_table_info(t.name) c
      WHERE t.type = 'table' AND t.name NOT LIKE 'sqlite%' ORDER BY t.name = 'heads', t.name, c.pk, c.cid`,
@@ -26,7 +26,11 @@ async function tablesOf(sqlite: Database): Promise<Table[]> {
 }
 
 /** Reads a table in key order and digests each page after `visit` has seen it. */
-async function scan(db: Database, table: Table, visit?: (rows: SqlRow[]) => Promise<void>): Promise<Copied> {
+async function scan(
+  db: Database,
+  table: TableShape,
+  visit?: (rows: SqlRow[]) => Promise<void>,
+): Promise<CopiedTable> {
   const hash = createHash('sha256')
   let count = 0
   for await (const rows of readPages(db, table)) {
@@ -83,14 +87,14 @@ async function requireUnused(target: Database): Promise<void> {
 }
 
 /** Replaces all rows of `target`, in the caller's transaction. */
-export async function copyTables(source: Database, target: Database): Promise<Copied[]> {
+export async function copyTables(source: Database, target: Database): Promise<CopiedTable[]> {
   const toPostgres = target.engine === 'postgres'
   await deferForeignKeys(target)
   const tables = await tablesOf(toPostgres ? source : target)
   // After TRUNCATE, a backup that is being written would read empty tables.
   for (const { name } of tables) await untyped(target).deleteFrom(name).execute()
   const renumber = logRenumberer()
-  const copied: Copied[] = []
+  const copied: CopiedTable[] = []
   for (const table of tables) {
     const insert = prepareBulk(target, (rows: SqlRow[]) =>
       untyped(target).insertInto(table.name).values(rows),
@@ -110,7 +114,7 @@ export async function copyTables(source: Database, target: Database): Promise<Co
 }
 
 /** Copies one consistent view into an empty store, and commits only if every table reads back with the same digest. */
-export const copyDatabase = (source: Database, target: Database): Promise<Copied[]> =>
+export const copyDatabase = (source: Database, target: Database): Promise<CopiedTable[]> =>
   source
     .readTransaction(() =>
       target.transaction(async () => {
@@ -120,7 +124,7 @@ export const copyDatabase = (source: Database, target: Database): Promise<Copied
     )
     .finally(target.maintenance.close)
 
-export async function copyInstallation(from: string, to: string): Promise<Copied[]> {
+export async function copyInstallation(from: string, to: string): Promise<CopiedTable[]> {
   const source = await connectDatabase(from)
   try {
     return await copyDatabase(source, await connectDatabase(to))

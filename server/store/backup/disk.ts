@@ -95,7 +95,7 @@ export function requireRoom(directory: string, bytes: number, data?: string): vo
 }
 
 /** Gives `use` an empty temporary file beside `file`, and removes what is left of it afterwards. */
-export async function withPart<T>(file: string, use: (part: string) => Promise<T>): Promise<T> {
+export async function withPartFile<T>(file: string, use: (part: string) => Promise<T>): Promise<T> {
   const part = `${file}.part`
   const discard = (): void => {
     for (const suffix of ['', '-journal', '-wal', '-shm']) rmSync(part + suffix, { force: true })
@@ -119,7 +119,7 @@ export async function putInPlace(part: string, file: string): Promise<void> {
 
 /** Has `write` fill a temporary file, which then replaces `file`. A failure leaves nothing behind. */
 export const writeAtomically = (file: string, write: (part: string) => void | Promise<void>): Promise<void> =>
-  withPart(file, async (part) => {
+  withPartFile(file, async (part) => {
     await write(part)
     await putInPlace(part, file)
   })

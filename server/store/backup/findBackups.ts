@@ -16,7 +16,7 @@ const SEARCH_MS = 6_000
 /** On a drive that nobody has named, other programs' databases are not opened. */
 const OWN_NAME = /^(daily-|unverified-|before-upgrade-|rescued-|gongni).*\.sqlite$/
 
-export type Search = {
+export type BackupLocations = {
   /** The data folder, whose database is no backup. */
   data: string
   /** Folders, or files of any name. */
@@ -92,7 +92,7 @@ async function describe(file: string): Promise<FoundBackup | null> {
 
 /** Newest first. Copies that failed their check are only in `unverified`. `unfinished` are the places whose time ran out. */
 export async function findBackups(
-  { data, named, drives }: Search,
+  { data, named, drives }: BackupLocations,
   disk = DISK,
 ): Promise<{ backups: FoundBackup[]; unverified: FoundBackup[]; unfinished: string[] }> {
   const mounted = (await Promise.all(drives.map(drivesIn))).flat()

@@ -10,7 +10,7 @@ import { writeAtomically } from './disk.ts'
 const MARK_FILE = 'gongni-backups.json'
 const Mark = z.object({ installation: z.string() })
 
-export type Origin = {
+export type DatabaseOrigin = {
   /** Null if the data is older than the signing key. */
   installation: string | null
   epoch: string
@@ -18,7 +18,7 @@ export type Origin = {
 }
 
 /** Reads a database or backup of any schema. Throws if it is neither. */
-export function readOrigin(file: string): Origin {
+export function readOrigin(file: string): DatabaseOrigin {
   using sqlite = new DatabaseSync(file, { readOnly: true, timeout: 5_000 })
   const meta = sqlite.prepare('SELECT value FROM meta WHERE key = ?')
   const key = meta.get('signing-key')?.['value']
@@ -31,7 +31,7 @@ export function readOrigin(file: string): Origin {
 }
 
 /** Null if the file is missing, damaged or locked. */
-export function originOf(file: string): Origin | null {
+export function databaseOriginOf(file: string): DatabaseOrigin | null {
   try {
     return readOrigin(file)
   } catch {
@@ -40,7 +40,7 @@ export function originOf(file: string): Origin | null {
 }
 
 /** Without a key, a backup is known by its committees. With one it is not, since archives move committees. */
-export function isOwn({ installation, committees }: Origin, own: Origin): boolean {
+export function isOwn({ installation, committees }: DatabaseOrigin, own: DatabaseOrigin): boolean {
   if (installation !== null) return installation === own.installation
   return committees.length > 0 && committees.every((id) => own.committees.includes(id))
 }
@@ -53,7 +53,7 @@ function markOf(folder: string): string | null {
   }
 }
 
-export async function markFolder(folder: string, { installation }: Origin): Promise<void> {
+export async function markFolder(folder: string, { installation }: DatabaseOrigin): Promise<void> {
   if (markOf(folder) === installation) return
   await writeAtomically(join(folder, MARK_FILE), (part) =>
     writeFileSync(part, JSON.stringify({ installation })),
@@ -68,11 +68,11 @@ type Home = {
 }
 
 /** Every daily backup in the returned folder is this installation's. */
-export async function homeIn(folder: string, own: Origin): Promise<Home> {
+export async function homeIn(folder: string, own: DatabaseOrigin): Promise<Home> {
   const mark = markOf(folder)
   const isMarked = mark !== null && mark === own.installation
   const ownership = (await listDailies(folder)).map(({ name, isListed }) => {
-    const origin = originOf(join(folder, name))
+    const origin = databaseOriginOf(join(folder, name))
     return origin === null ? isMarked && isListed === true : isOwn(origin, own)
   })
   // Earlier versions left no mark.

@@ -12,7 +12,7 @@ import { lockForServer, lockForUpgrade } from '../sqlite/folderLock.ts'
 import { SCHEMA, schemaVersion } from '../sqlite/migrate.ts'
 import { writeNamedBackup } from './backup.ts'
 import { localBackups } from './dailyList.ts'
-import { readOrigin, originOf } from './ownership.ts'
+import { readOrigin, databaseOriginOf } from './ownership.ts'
 import { lacksFiles } from './sharedFiles.ts'
 
 /** Byte 18 of an SQLite file is 2 in WAL mode, which Gongni sets on whatever it has opened. */
@@ -40,7 +40,7 @@ async function backUpBeforeUpgrade(data: string, schema: number, at: Date): Prom
   const stem = join(localBackups(data), `before-upgrade-${localDate(at)}-schema-${schema}`)
   const { epoch } = readOrigin(databaseFile(data))
   // Only a repeated attempt on the same data replaces its backup.
-  const isFree = !existsSync(`${stem}.sqlite`) || originOf(`${stem}.sqlite`)?.epoch === epoch
+  const isFree = !existsSync(`${stem}.sqlite`) || databaseOriginOf(`${stem}.sqlite`)?.epoch === epoch
   await writeNamedBackup(data, `${stem}${isFree ? '' : `-${hash('sha256', epoch).slice(0, 6)}`}.sqlite`)
 }
 

@@ -2,7 +2,7 @@ import { type Expression, type Kysely, sql } from 'kysely'
 import type { Database } from '../database.ts'
 
 export type SqlRow = Record<string, unknown>
-export type Table = { name: string; columns: string[]; key: string[] }
+export type TableShape = { name: string; columns: string[]; key: string[] }
 
 /** Pages start small and grow while they stay below this size, because a row may hold a whole file. */
 const PAGE_BYTES = 1024 * 1024
@@ -16,7 +16,7 @@ const sizeOf = (value: unknown): number => (value instanceof Uint8Array ? value 
 /** Reads a table in key order, with keyset pagination. */
 export async function* readPages(
   db: Database,
-  table: Table,
+  table: TableShape,
   filter?: Expression<boolean>,
 ): AsyncGenerator<SqlRow[]> {
   const key = sql.join(table.key.map((column) => sql.ref(column)))

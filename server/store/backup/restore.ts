@@ -2,7 +2,7 @@ import { chmodSync, copyFileSync, existsSync, rmSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { planName } from '#shared/plan/blocks/planName.ts'
-import { contentOf, erasableItems } from '#shared/record/erasable.ts'
+import { erasableContentOf, erasableItems } from '#shared/record/erasable.ts'
 import { knownEvents } from '#shared/record/events.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import type { MissingFile, Undone } from '#shared/wire/restore.ts'
@@ -17,7 +17,7 @@ import { ifSupported, requireRoom, syncDirectory, syncFile } from './disk.ts'
 import { fillSharedFiles, type Link } from './sharedFiles.ts'
 import { stagingIn } from './staging.ts'
 import { swap } from './swap.ts'
-import { compareWithCurrent, type Comparison } from './undone.ts'
+import { compareWithCurrent, type BackupComparison } from './undone.ts'
 import { readWithdrawals, type Withdrawal } from './withdrawals.ts'
 
 /** The file is not a backup, or is damaged. */
@@ -35,7 +35,11 @@ type StageJob = {
   unverified?: boolean | undefined
 }
 /** `damage` is what the check found in an accepted backup. */
-export type Staged = Comparison & { missing: MissingFile[]; damage: string | null; withdrawals: Withdrawal[] }
+export type StagedBackup = BackupComparison & {
+  missing: MissingFile[]
+  damage: string | null
+  withdrawals: Withdrawal[]
+}
 
 /** With their plans' titles, and the names that reports give them. */
 async function describeMissing(staging: string, links: readonly Link[]): Promise<MissingFile[]> {
@@ -48,7 +52,7 @@ async function describeMissing(staging: string, links: readonly Link[]): Promise
         return planName(front, blocks)
       })
       const items = erasableItems(knownEvents(await store.journal.outlines(planScope(plan))))
-      const { files } = contentOf([...items.values()].flatMap(({ versions }) => versions))
+      const { files } = erasableContentOf([...items.values()].flatMap(({ versions }) => versions))
       const names = new Map(files.map(({ hash, name }) => [hash, name]))
       missing.push(...own.map(({ hash }) => ({ hash, plan, title, name: names.get(hash) ?? null })))
     }
@@ -66,7 +70,7 @@ export async function stageBackup({
   current = databaseFile(data),
   folders,
   unverified,
-}: StageJob): Promise<Staged> {
+}: StageJob): Promise<StagedBackup> {
   const staged = databaseFile(staging)
   requireRoom(staging, statSync(file).size)
   // A data folder that was copied from another computer may have its last edits in the write-ahead log.
@@ -107,7 +111,7 @@ function rewrite(file: string): void {
 /** Makes the staged copy ready to take the current data's place. */
 export async function beginNewEpoch(
   staging: string,
-  staged: Staged,
+  staged: StagedBackup,
   at: number,
   amend: RestoreSteps['amend'],
 ): Promise<void> {
@@ -130,7 +134,7 @@ export type RestoreSteps = {
   /** Called once the backup is checked, with null if the current data is unreadable. Throw to cancel. */
   confirm: (undone: Undone[] | null, missing: MissingFile[], damage: string | null) => Promise<void>
   /** Edits the data before it is put in place. */
-  amend: (store: Store, staged: Staged) => Promise<void>
+  amend: (store: Store, staged: StagedBackup) => Promise<void>
   folders?: StageJob['folders']
   unverified?: boolean
 }

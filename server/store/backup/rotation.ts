@@ -5,7 +5,7 @@ import type { FileHash } from '#shared/plan/files/file.ts'
 import { isMachineFault } from '../verify/machineFault.ts'
 import { type Daily, isUnverified, listDailies, saveDailies } from './dailyList.ts'
 import { putInPlace } from './disk.ts'
-import { filesOf, makeThin, pruneFiles, storeFiles } from './sharedFiles.ts'
+import { backupFiles, makeThin, pruneFiles, storeFiles } from './sharedFiles.ts'
 
 type Folder = { data: string; directory: string; keep: number }
 
@@ -27,16 +27,16 @@ function filesToStore(
   newestVerified: string | undefined,
 ): Set<FileHash> {
   const needed = new Set<FileHash>()
-  for (const backup of older) for (const { hash } of filesOf(backup)) needed.add(hash)
+  for (const backup of older) for (const { hash } of backupFiles(backup)) needed.add(hash)
   const path = relative(data, directory)
   if (newestVerified === undefined || path.startsWith('..') || isAbsolute(path)) return needed
-  for (const { hash, isHeld } of filesOf(newestVerified)) if (isHeld) needed.delete(hash)
+  for (const { hash, isHeld } of backupFiles(newestVerified)) if (isHeld) needed.delete(hash)
   return needed
 }
 
 function isReadable(backup: string): boolean {
   try {
-    filesOf(backup)
+    backupFiles(backup)
     return true
   } catch {
     // A damaged old backup must not prevent new ones. It rotates out like the others.
@@ -45,7 +45,7 @@ function isReadable(backup: string): boolean {
 }
 
 async function thin(backup: string): Promise<void> {
-  if (!filesOf(backup).some(({ isHeld, size }) => isHeld && size > 0)) return
+  if (!backupFiles(backup).some(({ isHeld, size }) => isHeld && size > 0)) return
   try {
     await makeThin(backup)
   } catch (cause) {

@@ -24,7 +24,7 @@ const SchemaRow = z.object({ type: z.string(), name: z.string(), sql: z.string()
 const storeIn = (directory: string): string => join(directory, 'files')
 
 /** The files of a backup that is or may become thin. */
-export function filesOf(backup: string): FileRow[] {
+export function backupFiles(backup: string): FileRow[] {
   using sqlite = new DatabaseSync(backup, { readOnly: true })
   if (schemaVersion(sqlite) <= LAST_WHOLE_SCHEMA) return []
   return FileRow.array().parse(
@@ -119,7 +119,7 @@ export function fillSharedFiles(
   directories: readonly string[],
   databases: readonly string[],
 ): Link[] {
-  const absent = filesOf(copy).filter(({ isHeld }) => !isHeld)
+  const absent = backupFiles(copy).filter(({ isHeld }) => !isHeld)
   if (absent.length === 0) return []
   requireRoom(
     dirname(copy),

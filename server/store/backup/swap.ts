@@ -70,7 +70,7 @@ export async function swap(replacement: string, folder: string, at: number): Pro
 }
 
 /** For a database that cannot be served. The folder is then empty, and its first-run page offers the backups. */
-export async function setAside(folder: string, at: number): Promise<void> {
+export async function setDatabaseAside(folder: string, at: number): Promise<void> {
   const aside = asideFolder(folder, at)
   mkdirSync(aside)
   for (const suffix of ['', '-wal', '-shm']) {

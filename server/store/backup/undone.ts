@@ -42,7 +42,7 @@ const CORRECTIONS = `
 const SIGNING_KEY = `SELECT value FROM meta WHERE key = 'signing-key'
   AND EXISTS (SELECT 1 FROM committees JOIN backup.committees USING (id))`
 
-export type Comparison = {
+export type BackupComparison = {
   /** Null if the current data cannot be read. */
   undone: Undone[] | null
   /** The current key, if the backup is of the same installation. */
@@ -50,7 +50,7 @@ export type Comparison = {
 }
 
 /** `backup` must be at the latest schema. */
-export function compareWithCurrent(backup: string, current: string): Comparison {
+export function compareWithCurrent(backup: string, current: string): BackupComparison {
   if (!existsSync(current)) return { undone: [], signingKey: null }
   try {
     using sqlite = new DatabaseSync(current, { readOnly: true })

@@ -6,7 +6,7 @@ import { CommitteeId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { RawEvent } from '#shared/record/events.ts'
 import { Role } from '#shared/record/roles.ts'
 import { errorMessage } from '../../lib/errors.ts'
-import { Move } from '../people/moves.ts'
+import { ServerMove } from '../people/moves.ts'
 import { databaseFile } from '../sqlite/connection.ts'
 import { listAsides } from './swap.ts'
 
@@ -20,7 +20,7 @@ const Withdrawal = z.discriminatedUnion('kind', [
   of('record', { plan: PlanId, events: json.pipe(z.array(RawEvent)) }),
   of('session', { id: z.string() }),
   /** A move to this server, with the sessions that have used their link. */
-  of('arrival', { move: json.pipe(Move) }),
+  of('arrival', { move: json.pipe(ServerMove) }),
   of('feed', { user: UserId, plan: PlanId.nullable() }),
   of('robot', {}),
   of('template', { id: z.string(), isDeleted: z.number() }),

@@ -6,8 +6,8 @@ import { errorMessage } from '../../lib/errors.ts'
 import { databaseFile } from '../sqlite/connection.ts'
 import { copyAndCheck, DamagedData } from './backup.ts'
 import { dailyAt, listDailies, saveDailies, unverifiedAt } from './dailyList.ts'
-import { isSameDisk, renameWithRetry, withPart } from './disk.ts'
-import { homeIn, markFolder, type Origin, originOf, readOrigin } from './ownership.ts'
+import { isSameDisk, renameWithRetry, withPartFile } from './disk.ts'
+import { homeIn, markFolder, type DatabaseOrigin, databaseOriginOf, readOrigin } from './ownership.ts'
 import { rotate } from './rotation.ts'
 import { clearAbandoned } from './staging.ts'
 
@@ -37,8 +37,8 @@ export type DailyResult = {
 }
 
 /** After a restore, the day's backup holds what that undid. It stays, and rotates out like the others. */
-async function keepReplaced(directory: string, today: string, own: Origin): Promise<void> {
-  const epoch = originOf(join(directory, today))?.epoch
+async function keepReplaced(directory: string, today: string, own: DatabaseOrigin): Promise<void> {
+  const epoch = databaseOriginOf(join(directory, today))?.epoch
   if (epoch === undefined || epoch === own.epoch) return
   const name = today.replace('.', `-replaced-${digest('sha256', epoch).slice(0, 6)}.`)
   const dailies = (await listDailies(directory)).filter((daily) => daily.name !== name)
@@ -50,13 +50,13 @@ async function keepReplaced(directory: string, today: string, own: Origin): Prom
 }
 
 /** Writes the day's backup, under another name if it fails its check. Returns the damage, or null. */
-function writeAndRotate(job: DailyJob, own: Origin): Promise<string | null> {
+function writeAndRotate(job: DailyJob, own: DatabaseOrigin): Promise<string | null> {
   const { data, directory, at } = job
   for (const name of readdirSync(directory)) if (UNFINISHED.test(name)) rmSync(join(directory, name))
   // What a killed restore left in the data folder would outlast every erasure.
   for (const folder of [directory, data]) clearAbandoned(folder)
 
-  return withPart(join(directory, dailyAt(at).name), async (part) => {
+  return withPartFile(join(directory, dailyAt(at).name), async (part) => {
     const damage = await copyAndCheck(part, data)
     const today = damage === null ? dailyAt(at) : unverifiedAt(at)
     try {

@@ -13,13 +13,14 @@ export const COMPACT_INTERVAL_MS = 5_000
 export const IDLE_TAIL_ROWS = 200
 
 /** Whether an open plan needs compacting (RULES W10). */
-export const isDue = (tail: number, seq: number): boolean => tail >= Math.max(TAIL_ROWS, seq * TAIL_SHARE)
+export const needsCompacting = (tail: number, seq: number): boolean =>
+  tail >= Math.max(TAIL_ROWS, seq * TAIL_SHARE)
 
 /** Backoff after a failed compaction, which every append would otherwise retry. */
 const BACKOFF_MS = 10 * 60_000
 
 /** Compacts logs and completes versions in the background, one plan at a time. The decoding runs in a worker. */
-export class Compactor {
+export class LogCompactor {
   private readonly store: Store
   private readonly onFault: (cause: unknown) => void
   private readonly mutex = new Mutex()

@@ -2,7 +2,7 @@ import { HOUR_MS } from '#shared/plan/calendar/durations.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { PlanAppends } from '../text/textStore.ts'
 import type { UpdateLog } from '../text/updateLog.ts'
-import type { Versions } from './versions.ts'
+import type { VersionStore } from './versions.ts'
 
 const MAX_PLANS = 10_000
 
@@ -12,11 +12,11 @@ const hasEnded = (at: number, end: number): boolean => at >= end || end - at > 2
 /** Saves a version after each hour of editing (RULES W15). */
 export class AutoVersions {
   private readonly log: UpdateLog
-  private readonly versions: Versions
+  private readonly versions: VersionStore
   /** No version of a plan is due before its time here. */
   private readonly due = new Map<PlanId, number>()
 
-  constructor(log: UpdateLog, versions: Versions) {
+  constructor(log: UpdateLog, versions: VersionStore) {
     this.log = log
     this.versions = versions
   }

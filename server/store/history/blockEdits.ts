@@ -6,13 +6,16 @@ import type { LoggedBlock } from './blockStates.ts'
 /** A block of which this share was written over counts as lost whole. */
 const WRITTEN_OVER_SHARE = 3 / 4
 
-export type Range = { from: number; to: number }
+export type EditedRange = { from: number; to: number }
 
 /** `index` is the block's place before the step. A side is undefined if the block was created or removed. */
 export type BlockEdit = { index: number; before: LoggedBlock | undefined; after: LoggedBlock | undefined }
 
 /** The blocks that were created, removed or reworded, in the order of the earlier text. Moving one is no edit. */
-export function editsBetween(before: readonly LoggedBlock[], after: readonly LoggedBlock[]): BlockEdit[] {
+export function blockEditsBetween(
+  before: readonly LoggedBlock[],
+  after: readonly LoggedBlock[],
+): BlockEdit[] {
   const olds: (BlockEdit & { before: LoggedBlock })[] = []
   for (const [index, block] of before.entries())
     if (block !== after[index]) olds.push({ index, before: block, after: undefined })
@@ -39,7 +42,7 @@ const endsClause = (text: string, index: number): boolean =>
   index === 0 || /[\p{P}\s]/u.test(text.charAt(index - 1))
 
 /** The smallest range of `before` that must be replaced, by `added`, to give `after`. */
-export function replacedRange(before: string, after: string): Range & { added: string } {
+export function replacedRange(before: string, after: string): EditedRange & { added: string } {
   const shared = Math.min(before.length, after.length)
   let [from, tail] = [0, 0]
   while (from < shared && before[from] === after[from]) from += 1
@@ -56,11 +59,11 @@ export function replacedRange(before: string, after: string): Range & { added: s
 }
 
 /** The ranges of `before` that `after` lacks. Words that were written over count as one, although some characters recur. */
-export function lostRanges(before: string, after: string): Range[] {
+export function lostRanges(before: string, after: string): EditedRange[] {
   const { from, to, added } = replacedRange(before, after)
   if (from === to) return []
   if (added === '') return [{ from, to }]
-  const ranges: Range[] = []
+  const ranges: EditedRange[] = []
   let [offset, kept] = [from, 0]
   for (const { kind, text } of wordDifference(before.slice(from, to), added)) {
     if (kind === 'added') continue

@@ -20,13 +20,13 @@ export type Replay = {
 }
 
 /** An update's author, time and log position. */
-export type Origin = { author: UserId; at: number; seq: number }
+export type UpdateOrigin = { author: UserId; at: number; seq: number }
 
 /**
  * One update that deletes, or a run of one author's that do not: how many blocks there are after it, and those that
  * differ, by index.
  */
-type Step = Origin & { length: number; changed: [number, LoggedBlock][] }
+type Step = UpdateOrigin & { length: number; changed: [number, LoggedBlock][] }
 
 /** The log positions (from, to]. `start` is the packed blocks at `from`, and `steps` the packed steps. */
 export type Chunk = {
@@ -100,7 +100,7 @@ const stateOf = (blocks: readonly LoggedBlock[]): BlockState => ({
 /** The blocks at the start of consecutive chunks, without an origin, and after each of their steps. */
 export function* playChunks(
   chunks: readonly Chunk[],
-): Generator<{ state: BlockState; origin: Origin | null }> {
+): Generator<{ state: BlockState; origin: UpdateOrigin | null }> {
   let state = stateOf(chunks[0] === undefined ? [] : (unpack(chunks[0].start) as LoggedBlock[]))
   yield { state, origin: null }
   for (const chunk of chunks)

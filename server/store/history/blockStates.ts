@@ -19,7 +19,7 @@ export type LoggedBlock = {
 /** The blocks at one log position. */
 export type BlockState = { blocks: readonly LoggedBlock[]; indexes: ReadonlyMap<string, number> }
 
-export const blockIn = ({ blocks, indexes }: BlockState, id: string): LoggedBlock | undefined =>
+export const loggedBlockIn = ({ blocks, indexes }: BlockState, id: string): LoggedBlock | undefined =>
   blocks[indexes.get(id) ?? -1]
 
 function readBlocks(top: Y.XmlElement): LoggedBlock[] {
@@ -58,12 +58,12 @@ export function blockReader(doc: Y.Doc): () => LoggedBlock[] {
 /** The nearest block above `id` in `state` that has the same element in `other`. */
 function anchorOf(id: string, state: BlockState, other: BlockState): string | undefined {
   const above = state.blocks.slice(0, state.indexes.get(id) ?? 0)
-  return above.findLast((block) => blockIn(other, block.id)?.element === block.element)?.id
+  return above.findLast((block) => loggedBlockIn(other, block.id)?.element === block.element)?.id
 }
 
 export type Sighting = { state: BlockState; block: LoggedBlock }
 
 /** Whether a block passed one that stayed. Converting it, undoing its deletion or repairing it only rebuilds it. */
-export const hasMoved = (from: Sighting, to: Sighting): boolean =>
+export const hasBlockMoved = (from: Sighting, to: Sighting): boolean =>
   from.block.element !== to.block.element &&
   anchorOf(from.block.id, from.state, to.state) !== anchorOf(to.block.id, to.state, from.state)

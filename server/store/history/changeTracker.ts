@@ -1,7 +1,13 @@
 import type { UserId } from '#shared/plan/ids.ts'
-import { type Piece, tokenDifference } from '#shared/plan/compare/wordDifference.ts'
+import { type DiffPiece, tokenDifference } from '#shared/plan/compare/wordDifference.ts'
 import type { ChangeAuthors, TracedChange } from '#shared/wire/history.ts'
-import { blockIn, type BlockState, hasMoved, type LoggedBlock, type Sighting } from './blockStates.ts'
+import {
+  loggedBlockIn,
+  type BlockState,
+  hasBlockMoved,
+  type LoggedBlock,
+  type Sighting,
+} from './blockStates.ts'
 
 /** Null stands for a part of the change that no replayed update made. */
 export type Blame = Record<keyof ChangeAuthors, (UserId | null)[]>
@@ -12,7 +18,7 @@ const presentIn = (text: string, reference: string): boolean[] =>
     piece.kind === 'added' ? [] : Array.from({ length: piece.text.length }, () => piece.kind === 'same'),
   )
 
-const textOf = (pieces: readonly Piece[], kind: Piece['kind']): string =>
+const textOf = (pieces: readonly DiffPiece[], kind: DiffPiece['kind']): string =>
   pieces.map((piece) => (piece.kind === kind ? piece.text : '')).join('')
 
 /** One author's consecutive edits: the text before them, its `presentIn` if known, and the characters they touched. */
@@ -42,7 +48,7 @@ class CharacterAuthors {
   }
 
   /** `edit` is the diff that led to `text`. */
-  update(text: string, edit: readonly Piece[], author: UserId | null): void {
+  update(text: string, edit: readonly DiffPiece[], author: UserId | null): void {
     if (author !== this.turn.author) this.startTurn(author)
     const touched = textOf(edit, this.action)
     for (const character of touched) this.byCharacter?.set(character, author)
@@ -115,7 +121,7 @@ export class ChangeTracker {
     }
     const old = last?.block
     if (old === undefined || old.shape !== block.shape) this.shaper = author
-    if (last !== null && hasMoved(last, { state, block })) this.mover = author
+    if (last !== null && hasBlockMoved(last, { state, block })) this.mover = author
     if (block.text !== old?.text) {
       this.emptier = old !== undefined && block.text.trim() === '' ? author : null
       const edit = tokenDifference(old?.text ?? '', block.text)
@@ -144,7 +150,7 @@ export class ChangeTracker {
     const { before, after } = this.change
     const known = this.last?.block
     for (const id of [after?.id, known?.id, before?.id]) {
-      const block = id === undefined ? undefined : blockIn(state, id)
+      const block = id === undefined ? undefined : loggedBlockIn(state, id)
       if (block !== undefined) return block
     }
     // A pasted block can have a new id.

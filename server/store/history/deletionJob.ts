@@ -4,14 +4,14 @@ import { endOfText, startOfText } from '#shared/plan/compare/splitTokens.ts'
 import type { DeletedPassage, Deletion, DeletionQuery } from '#shared/wire/history.ts'
 import { type Chunk, playChunks } from './blockLog.ts'
 import type { LoggedBlock } from './blockStates.ts'
-import { type Cut, DeletionTracker, isWhole } from './deletionTracker.ts'
+import { type DeletedRange, DeletionTracker, isWhole } from './deletionTracker.ts'
 
 /** Characters shown on each side of words that were deleted from a block. */
 const CONTEXT_LENGTH = 12
 
 export type FoundDeletion = Omit<Deletion, 'author'> & { author: UserId }
 
-function passageOf(cut: Cut): DeletedPassage {
+function passageOf(cut: DeletedRange): DeletedPassage {
   const { index, from, to, block } = cut
   const { id, text } = block
   return {
@@ -25,7 +25,7 @@ function passageOf(cut: Cut): DeletedPassage {
 }
 
 /** Whether the words sought lie in a cut, or overlap it. */
-const matches = ({ block, from, to }: Cut, sought: string): boolean =>
+const matches = ({ block, from, to }: DeletedRange, sought: string): boolean =>
   block.text
     .slice(Math.max(0, from - sought.length + 1), to + sought.length - 1)
     .toLowerCase()

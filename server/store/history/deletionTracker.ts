@@ -5,8 +5,14 @@
 import type { UserId } from '#shared/plan/ids.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { addTo } from '#shared/text/merge/node.ts'
-import { type BlockEdit, editsBetween, lostRanges, type Range, replacedRange } from './blockEdits.ts'
-import type { Origin } from './blockLog.ts'
+import {
+  type BlockEdit,
+  blockEditsBetween,
+  lostRanges,
+  type EditedRange,
+  replacedRange,
+} from './blockEdits.ts'
+import type { UpdateOrigin } from './blockLog.ts'
 import type { LoggedBlock } from './blockStates.ts'
 
 /** Fewer characters out of a longer block are a typing correction. */
@@ -20,9 +26,14 @@ const MAX_PASTE_DELAY_MS = 600_000
 const SPELLING = /^[a-z\p{Script=Bopomofo}][a-z\p{Script=Bopomofo}' ]*$/u
 
 /** A range of the block at `index` of the text just before the update of `origin`. */
-export type Cut = Range & { origin: Origin; index: number; block: LoggedBlock; isBack?: true }
+export type DeletedRange = EditedRange & {
+  origin: UpdateOrigin
+  index: number
+  block: LoggedBlock
+  isBack?: true
+}
 
-export const isWhole = ({ from, to, block }: Cut): boolean => from === 0 && to === block.text.length
+export const isWhole = ({ from, to, block }: DeletedRange): boolean => from === 0 && to === block.text.length
 
 /** Without a typed number, which changes with the line's place. */
 function bare(text: string): string {
@@ -36,10 +47,10 @@ const isRenumbering = ({ before, after }: BlockEdit): boolean =>
 
 /** An image counts as its hash. */
 const contentOf = (block: LoggedBlock | undefined): string => block?.text || (block?.image ?? '')
-const wordsOf = (cut: Cut): string =>
+const wordsOf = (cut: DeletedRange): string =>
   bare(isWhole(cut) ? contentOf(cut.block) : cut.block.text.slice(cut.from, cut.to))
 
-function isPassage(cut: Cut): boolean {
+function isPassage(cut: DeletedRange): boolean {
   if (cut.isBack || (!isWhole(cut) && cut.to - cut.from < MIN_WORDS_LENGTH)) return false
   const words = wordsOf(cut)
   return words.length >= MIN_WORDS_LENGTH || (isWhole(cut) && words !== '' && !SPELLING.test(words))
@@ -81,17 +92,17 @@ const movedTails = (edits: readonly BlockEdit[]): string[] =>
 
 /** Compares texts and not Yjs items, so a merge's repair, which rebuilds items, deletes nothing. */
 export class DeletionTracker {
-  private readonly cuts: Cut[] = []
+  private readonly cuts: DeletedRange[] = []
   /** Where cuts are looked up when words appear: by block, by their words, and each author's latest. */
-  private readonly byBlock = new Map<string, Cut[]>()
-  private readonly byWords = new Map<string, Cut[]>()
-  private readonly clipboards = new Map<UserId, Cut[]>()
+  private readonly byBlock = new Map<string, DeletedRange[]>()
+  private readonly byWords = new Map<string, DeletedRange[]>()
+  private readonly clipboards = new Map<UserId, DeletedRange[]>()
   /** By block, the cut that further keys would extend. */
-  private readonly runs = new Map<string, { cut: Cut; at: number }>()
+  private readonly runs = new Map<string, { cut: DeletedRange; at: number }>()
 
   /** A step that deletes is one update. */
-  step(before: readonly LoggedBlock[], after: readonly LoggedBlock[], origin: Origin): void {
-    const edits = editsBetween(before, after).filter((edit) => !isRenumbering(edit))
+  step(before: readonly LoggedBlock[], after: readonly LoggedBlock[], origin: UpdateOrigin): void {
+    const edits = blockEditsBetween(before, after).filter((edit) => !isRenumbering(edit))
     const [only] = edits
     if (only === undefined || (edits.length === 1 && this.extendRun(only, origin))) return
     const wording = new Wording(edits)
@@ -113,11 +124,11 @@ export class DeletionTracker {
   }
 
   /** The passages that have not come back, oldest first. */
-  result(): Cut[] {
+  result(): DeletedRange[] {
     return this.cuts.filter(isPassage)
   }
 
-  private extendRun({ before, after }: BlockEdit, { author, at }: Origin): boolean {
+  private extendRun({ before, after }: BlockEdit, { author, at }: UpdateOrigin): boolean {
     const run = before && this.runs.get(before.id)
     if (before === undefined || run?.cut.origin.author !== author) return false
     const text = after?.text ?? ''
@@ -137,8 +148,8 @@ export class DeletionTracker {
   private cutsOf(
     { index, before: block, after }: BlockEdit,
     tails: readonly string[],
-    origin: Origin,
-  ): Cut[] {
+    origin: UpdateOrigin,
+  ): DeletedRange[] {
     if (block === undefined) return []
     const { text } = block
     const ranges = after === undefined ? [{ from: 0, to: text.length }] : lostRanges(text, after.text)
@@ -154,11 +165,11 @@ export class DeletionTracker {
   }
 
   /** Words are back after a paste, an undo or a restore. Each copy that appears answers the latest cut of them. */
-  private markReturned(edits: readonly BlockEdit[], wording: Wording, { author, at }: Origin): void {
+  private markReturned(edits: readonly BlockEdit[], wording: Wording, { author, at }: UpdateOrigin): void {
     const candidates = new Set(
       this.clipboards.get(author)?.filter(({ origin }) => Math.abs(at - origin.at) <= MAX_PASTE_DELAY_MS),
     )
-    const own = new Set<Cut>()
+    const own = new Set<DeletedRange>()
     for (const { before, after } of edits) {
       if (after === undefined) continue
       for (const cut of this.byBlock.get(after.id) ?? []) own.add(cut)
@@ -166,7 +177,7 @@ export class DeletionTracker {
       for (const cut of this.byWords.get(bare(contentOf(after))) ?? []) candidates.add(cut)
     }
     const gains = new Map<string, number>()
-    const latestFirst = (cuts: Set<Cut>): Cut[] =>
+    const latestFirst = (cuts: Set<DeletedRange>): DeletedRange[] =>
       [...cuts].filter(isPassage).toSorted((a, b) => b.origin.seq - a.origin.seq)
     for (const cut of new Set([...latestFirst(own), ...latestFirst(candidates)])) {
       const words = wordsOf(cut)

@@ -2,7 +2,7 @@
 import * as Y from 'yjs'
 import type { TracedChange } from '#shared/wire/history.ts'
 import { type Chunk, playChunks } from './blockLog.ts'
-import { blockIn, type BlockState } from './blockStates.ts'
+import { loggedBlockIn, type BlockState } from './blockStates.ts'
 import { type Blame, ChangeTracker } from './changeTracker.ts'
 
 type Trace = { chunks: readonly Chunk[]; changes: readonly TracedChange[] }
@@ -20,7 +20,7 @@ export function traceChanges({ chunks, changes }: Trace): Blame[] {
 }
 
 const logged = (state: BlockState | undefined, asked: TracedChange['before']): TracedChange['before'] =>
-  asked && { id: asked.id, text: (state && blockIn(state, asked.id))?.text ?? '' }
+  asked && { id: asked.id, text: (state && loggedBlockIn(state, asked.id))?.text ?? '' }
 
 /**
  * Like `traceChanges`, but the texts come from the log, at the start and the end of the chunks. With the caller's own

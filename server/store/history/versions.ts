@@ -39,7 +39,7 @@ export const versionChecksum = (
 }
 
 /** Version history. Saving a version only records its log position; the worker adds the state (materialize.ts). */
-export class Versions extends Repository {
+export class VersionStore extends Repository {
   /** Called after the commit of a version that needs materializing. */
   onPending: (plan: PlanId) => void = () => undefined
   private readonly log: UpdateLog

@@ -1,7 +1,7 @@
 import { CommitteeId } from '#shared/plan/ids.ts'
-import type { Page } from '../archive/archivedTables.ts'
+import type { TablePage } from '../archive/archivedTables.ts'
 import { insertPages } from '../archive/insertPages.ts'
-import { Meta } from '../meta.ts'
+import { InstallationMeta } from '../meta.ts'
 import { Repository } from '../repository.ts'
 import { randomId } from '../secrets.ts'
 
@@ -37,16 +37,16 @@ export class Committees extends Repository {
   }
 
   /** Adds a committee from verified rows, in the caller's transaction. */
-  async insert(pages: AsyncIterable<Page>): Promise<void> {
+  async insert(pages: AsyncIterable<TablePage>): Promise<void> {
     await insertPages(this.db, pages)
-    await new Meta(this.db).ensureSigningKey()
+    await new InstallationMeta(this.db).ensureSigningKey()
   }
 
   async create(name: string, at: number): Promise<CommitteeId> {
     const id = CommitteeId.parse(randomId())
     await this.query.insertInto('committees').values({ id, name, created_at: at }).execute()
     // Now rather than at the first adoption, so that every backup holds the key.
-    await new Meta(this.db).ensureSigningKey()
+    await new InstallationMeta(this.db).ensureSigningKey()
     return id
   }
 }

@@ -3,7 +3,7 @@ import { CommitteeId } from '#shared/plan/ids.ts'
 import { Repository } from '../repository.ts'
 import type { Tables } from '../tables.ts'
 
-export const Move = z.object({
+export const ServerMove = z.object({
   committee: CommitteeId,
   /** The new server's origin. */
   to: z.string(),
@@ -15,29 +15,29 @@ export const Move = z.object({
   /** On the new server: the copied credentials have been ended. */
   isRetired: z.literal(true).optional(),
 })
-export type Move = z.infer<typeof Move>
+export type ServerMove = z.infer<typeof ServerMove>
 
 /** A move is a departure on the old server. The new one turns its copy of that into an arrival. */
 type Side = 'departure' | 'arrival'
 
 /** Planned moves to another server (RULES O10). They are rows of `meta`, so every copy of the data has them. */
-export class Moves extends Repository {
-  async find(side: Side, committee: CommitteeId): Promise<Move | null> {
+export class ServerMoves extends Repository {
+  async find(side: Side, committee: CommitteeId): Promise<ServerMove | null> {
     const row = await this.query
       .selectFrom('meta')
       .select('value')
       .where('key', '=', `${side}:${committee}`)
       .executeTakeFirst()
-    return row === undefined ? null : Move.parse(JSON.parse(row.value))
+    return row === undefined ? null : ServerMove.parse(JSON.parse(row.value))
   }
 
-  async list(side: Side): Promise<Move[]> {
+  async list(side: Side): Promise<ServerMove[]> {
     const pattern: Tables['meta']['key'] = `${side}:%`
     const rows = await this.query.selectFrom('meta').select('value').where('key', 'like', pattern).execute()
-    return rows.map(({ value }) => Move.parse(JSON.parse(value)))
+    return rows.map(({ value }) => ServerMove.parse(JSON.parse(value)))
   }
 
-  async save(side: Side, move: Move): Promise<void> {
+  async save(side: Side, move: ServerMove): Promise<void> {
     const value = JSON.stringify(move)
     await this.query
       .insertInto('meta')

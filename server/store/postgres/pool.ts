@@ -6,7 +6,7 @@ import { MIGRATION_FILES, readMigration, requireKnownSchema } from '../migration
 import { randomId } from '../secrets.ts'
 import { lockStatements } from './locks.ts'
 import { translateMigration } from './translate.ts'
-import { decodeBytes, decodeText } from './values.ts'
+import { decodeBytes, unescapeText } from './values.ts'
 
 /** 0 for a database that Gongni has not used. */
 async function schemaVersion(client: ClientBase): Promise<number> {
@@ -62,7 +62,7 @@ export async function openPool(url: string, asItIs = false): Promise<Pool> {
   parsers.setTypeParser(types.builtins.INT8, Number)
   parsers.setTypeParser(types.builtins.NUMERIC, Number)
   parsers.setTypeParser(types.builtins.BYTEA, decodeBytes)
-  parsers.setTypeParser(types.builtins.TEXT, decodeText)
+  parsers.setTypeParser(types.builtins.TEXT, unescapeText)
   // PgBouncer refuses this setting as a startup parameter, which is how pg would send it.
   const [address = url, ...query] = url.split('?')
   const parameters = new URLSearchParams(query.join('?'))

@@ -4,7 +4,7 @@ import { errorCode } from '../../lib/errors.ts'
 import { KeyedMutex } from '../../lib/mutex.ts'
 import type { Database, LockScope, Maintenance, QueryResult } from '../database.ts'
 import { delegatingDriver } from '../driver.ts'
-import { type Boundaries, SAVEPOINT, Scope, ScopedDatabase } from '../scopes.ts'
+import { type Boundaries, SAVEPOINT, TransactionScope, ScopedDatabase } from '../scopes.ts'
 import type { Tables } from '../tables.ts'
 import { LOCK, lockStatements } from './locks.ts'
 import { encodeValue } from './values.ts'
@@ -24,7 +24,7 @@ const withLocks = (sql: Boundaries, lock?: LockScope): Boundaries => ({
   begin: `${sql.begin}; ${lockStatements(lock)}`,
 })
 
-class ClientScope extends Scope {
+class ClientScope extends TransactionScope {
   readonly client: PoolClient
   constructor(client: PoolClient) {
     super()

@@ -4,7 +4,7 @@ const ESCAPE = '\uffff'
 export const encodeValue = (value: unknown): unknown =>
   typeof value === 'string' ? value.replaceAll(ESCAPE, `${ESCAPE}1`).replaceAll('\0', `${ESCAPE}0`) : value
 
-export const decodeText = (text: string): string =>
+export const unescapeText = (text: string): string =>
   text.includes(ESCAPE) ? text.replaceAll(`${ESCAPE}0`, '\0').replaceAll(`${ESCAPE}1`, ESCAPE) : text
 
 /** A copy, because small Buffers share their memory. */

@@ -9,7 +9,7 @@ import { at as itemAt } from '#shared/text/merge/node.ts'
 import { prepare } from '../prepare.ts'
 import { Repository } from '../repository.ts'
 import { randomId } from '../secrets.ts'
-import { outlineOf } from './outline.ts'
+import { withoutSuggestionContent } from './outline.ts'
 
 export const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 
@@ -67,7 +67,7 @@ const bodyBytes = sql<number>`coalesce(octet_length(body), 0)`
 export type Usage = { author: string; events: number; bytes: number }
 
 /** Hash-chained event journals, one per plan and one per committee. */
-export class Journal extends Repository {
+export class JournalStore extends Repository {
   private readonly last = prepare(this.db, (scope: string) =>
     this.query
       .selectFrom('journal')
@@ -96,11 +96,11 @@ export class Journal extends Repository {
   async outlines(scope: string, seq = 0): Promise<JournalRow[]> {
     if (this.db.engine === 'sqlite') {
       const rows = await this.events(scope, emptiedBody).where('seq', '>', seq).execute()
-      return rows.map(toEvent).map(outlineOf)
+      return rows.map(toEvent).map(withoutSuggestionContent)
     }
     // PostgreSQL's JSON refuses some strings that an event may hold.
     const events: JournalRow[] = []
-    for await (const batch of this.batches(scope, seq)) events.push(...batch.map(outlineOf))
+    for await (const batch of this.batches(scope, seq)) events.push(...batch.map(withoutSuggestionContent))
     return events
   }
 
@@ -224,7 +224,7 @@ export class Journal extends Repository {
       const events = batch.map((row) => UntrustedRow.parse(row))
       const broken = await firstBroken(scope, events, sha256, rows.at(-1))
       if (broken !== null) return broken
-      rows.push(...events.map(outlineOf))
+      rows.push(...events.map(withoutSuggestionContent))
     }
     const lost = rows.some(({ body }) => body === null) ? (await this.gaps(scope)).bodies : []
     return firstUnexplained(rows, false, new Set(lost))

@@ -6,7 +6,7 @@ import type { PlanState } from '#shared/record/subjects.ts'
 import { LruCache } from '../../lib/lruCache.ts'
 import type { Store } from '../store.ts'
 import { planScope } from './journal.ts'
-import { outlineOf } from './outline.ts'
+import { withoutSuggestionContent } from './outline.ts'
 
 const MAX_CACHED_PLANS = 64
 const MAX_CACHED_BYTES = 128 * 1024 * 1024
@@ -37,12 +37,12 @@ export async function advanceRecord(
 ): Promise<PlanState> {
   const last = events.at(-1)
   if (last === undefined) return before
-  const outlines = events.map(outlineOf)
+  const outlines = events.map(withoutSuggestionContent)
   // A remainder changes an event that `before` has reduced already.
   const state =
     before !== INITIAL_STATE && events.some(remainderIn)
       ? { ...replay(knownEvents(await store.journal.outlines(planScope(plan)))), stage: before.stage }
-      : reduce(before, parsed?.map(outlineOf) ?? knownEvents(outlines))
+      : reduce(before, parsed?.map(withoutSuggestionContent) ?? knownEvents(outlines))
   const cache = cacheOf(store)
   const bytes = (before === INITIAL_STATE ? 0 : (cache.get(plan)?.bytes ?? 0)) + memoryOf(outlines)
   // Even the largest state is kept, because every request would otherwise replay it.

@@ -2,7 +2,7 @@ import type { SQLInputValue } from 'node:sqlite'
 import { Kysely, SqliteAdapter, SqliteIntrospector, SqliteQueryCompiler } from 'kysely'
 import type { Database, Maintenance, QueryResult } from '../database.ts'
 import { delegatingDriver } from '../driver.ts'
-import { type Boundaries, SAVEPOINT, Scope, ScopedDatabase } from '../scopes.ts'
+import { type Boundaries, SAVEPOINT, TransactionScope, ScopedDatabase } from '../scopes.ts'
 import type { Tables } from '../tables.ts'
 import { checkIntegrity, type SqliteConnection } from './connection.ts'
 
@@ -70,7 +70,7 @@ export class SqliteDatabase extends ScopedDatabase implements Database {
   }
 
   async transaction<T>(work: () => Promise<T>): Promise<T> {
-    const [parent, scope] = [this.scope(), new Scope()]
+    const [parent, scope] = [this.scope(), new TransactionScope()]
     const result = await parent.mutex.run(async () => {
       const result = await this.runScope(parent, scope, parent === this.root ? WRITE : SAVEPOINT, work)
       if (parent !== this.root) parent.afterCommit.push(...scope.afterCommit.splice(0))
@@ -82,7 +82,7 @@ export class SqliteDatabase extends ScopedDatabase implements Database {
 
   async readTransaction<T>(work: () => Promise<T>): Promise<T> {
     const parent = this.scope()
-    return parent.mutex.run(() => this.runScope(parent, new Scope(), READ, work))
+    return parent.mutex.run(() => this.runScope(parent, new TransactionScope(), READ, work))
   }
 
   /** The folder lock already allows only one server. */
@@ -111,7 +111,7 @@ export class SqliteDatabase extends ScopedDatabase implements Database {
   }
 
   /** Runs a statement, unless its transaction was aborted and it would commit on its own. */
-  private guard<T>(scope: Scope, statement: () => T): T {
+  private guard<T>(scope: TransactionScope, statement: () => T): T {
     if (scope === this.root) return statement()
     if (this.aborted !== null) throw this.aborted.cause
     try {
@@ -123,8 +123,8 @@ export class SqliteDatabase extends ScopedDatabase implements Database {
   }
 
   private async runScope<T>(
-    parent: Scope,
-    scope: Scope,
+    parent: TransactionScope,
+    scope: TransactionScope,
     sql: Boundaries,
     work: () => Promise<T>,
   ): Promise<T> {

@@ -78,7 +78,7 @@ export function applyAll(doc: Y.Doc, updates: readonly Uint8Array[], timeoutFact
 const retryAt = new Map<PlanId, number>()
 
 /** Builds a document from a log. Throws on a timeout or a missing dependency. */
-export function docOf(plan: PlanId, updates: readonly Uint8Array[]): Y.Doc {
+export function docOfLog(plan: PlanId, updates: readonly Uint8Array[]): Y.Doc {
   if (performance.now() < (retryAt.get(plan) ?? 0))
     throw new Error(`plan ${plan} took too long to read, and is not tried again yet`)
   const doc = new Y.Doc({ gc: true })

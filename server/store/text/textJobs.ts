@@ -1,13 +1,13 @@
 /** Worker jobs that need only Yjs. */
 import * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { docOf } from './apply.ts'
+import { docOfLog } from './apply.ts'
 import { packSnapshot } from './snapshot.ts'
 
 /** A text as a worker receives it (`Texts.encoded`). */
 export type EncodedText = { plan: PlanId; updates: readonly Uint8Array[] }
 
-export const decode = ({ plan, updates }: EncodedText): Y.Doc => docOf(plan, updates)
+export const decode = ({ plan, updates }: EncodedText): Y.Doc => docOfLog(plan, updates)
 
 /** The text as one update. */
 export const state = (text: EncodedText): Uint8Array => Y.encodeStateAsUpdate(decode(text))

@@ -4,10 +4,10 @@ import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { workerModule } from '../../lib/workers/jobs.ts'
 import { rowChecksum } from '../checksum.ts'
 import type { Database } from '../database.ts'
-import type { Versions } from '../history/versions.ts'
+import type { VersionStore } from '../history/versions.ts'
 import { prepare } from '../prepare.ts'
 import { Repository } from '../repository.ts'
-import { docOf } from './apply.ts'
+import { docOfLog } from './apply.ts'
 import { unpackSnapshot } from './snapshot.ts'
 import type * as TextJobs from './textJobs.ts'
 import { type StoredText, updatesOf } from './textStore.ts'
@@ -22,7 +22,7 @@ export class Texts extends Repository {
   /** Reports a corrupt snapshot. The text is then rebuilt from the log. */
   onFault: (cause: unknown) => void = () => undefined
   private readonly log: UpdateLog
-  private readonly versions: Versions
+  private readonly versions: VersionStore
 
   private readonly latestSnapshot = prepare(this.db, (plan: PlanId, seq: number) =>
     this.query
@@ -34,7 +34,7 @@ export class Texts extends Repository {
       .limit(sql.lit(1)),
   )
 
-  constructor(db: Database, log: UpdateLog, versions: Versions) {
+  constructor(db: Database, log: UpdateLog, versions: VersionStore) {
     super(db)
     this.log = log
     this.versions = versions
@@ -67,7 +67,7 @@ export class Texts extends Repository {
   /** Decodes on this thread, so it is not for the server. `tail` counts the updates applied after the snapshot. */
   async load(plan: PlanId, at?: number): Promise<{ doc: Y.Doc; seq: number; tail: number }> {
     const stored = await this.stored(plan, at)
-    return { doc: docOf(plan, updatesOf(stored)), seq: stored.seq, tail: stored.tail.length }
+    return { doc: docOfLog(plan, updatesOf(stored)), seq: stored.seq, tail: stored.tail.length }
   }
 
   /** Passes the document at a log position to `use`, then destroys it. */

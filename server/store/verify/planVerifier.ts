@@ -1,11 +1,11 @@
 import * as Y from 'yjs'
 import { z } from 'zod'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { contentOf } from '#shared/text/digest.ts'
+import { comparableContent } from '#shared/text/digest.ts'
 import { hasPendingUpdates } from '#shared/text/yjsInternals.ts'
 import { rowChecksum } from '../checksum.ts'
 import { StoredVersion, versionChecksum } from '../history/versions.ts'
-import { applyAll, docOf } from '../text/apply.ts'
+import { applyAll, docOfLog } from '../text/apply.ts'
 import { unpackSnapshot } from '../text/snapshot.ts'
 import { RECOVERY_SESSION } from '../text/updateLog.ts'
 import { isStall } from './machineFault.ts'
@@ -54,7 +54,7 @@ export type PlanRows = z.infer<typeof PlanRows>
 /** Not by `toJSON`: a map lists its keys as they arrived, which differs between a log and a stored state. */
 const isSame = (one: Y.Doc, other: Y.Doc): boolean =>
   Y.equalSnapshots(Y.snapshot(one), Y.snapshot(other)) &&
-  contentOf(one, Infinity) === contentOf(other, Infinity)
+  comparableContent(one, Infinity) === comparableContent(other, Infinity)
 
 /** Replays one plan's log and checks its snapshots, versions, head and client ids against it. */
 export class PlanVerifier {
@@ -152,7 +152,7 @@ export class PlanVerifier {
   /** A stored state must equal the replayed document at its position. */
   private compareState(state: Uint8Array): string | null {
     try {
-      const doc = docOf(this.plan, [unpackSnapshot(state).state()])
+      const doc = docOfLog(this.plan, [unpackSnapshot(state).state()])
       const same = isSame(doc, this.doc)
       doc.destroy()
       return same ? null : 'it is not what the log makes'

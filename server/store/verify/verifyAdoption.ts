@@ -6,8 +6,8 @@ import { hasSignedCorrections } from '#shared/record/adoption/verifyCorrections.
 import { CommitteeEventBody, type StampedPlanEvent } from '#shared/record/events.ts'
 import { isSignedWith, publicKeyOf } from '../adoption/ed25519.ts'
 import type { Database } from '../database.ts'
-import { Meta } from '../meta.ts'
-import { committeeScope, Journal, planScope } from '../record/journal.ts'
+import { InstallationMeta } from '../meta.ts'
+import { committeeScope, JournalStore, planScope } from '../record/journal.ts'
 import { openLog } from '../text/openLog.ts'
 import type { Corruption } from './types.ts'
 
@@ -22,10 +22,10 @@ type Keys = { own: string | null; imported: string[] }
 
 /** This server's private key, and the public keys of the servers that the committee came from. */
 async function readKeys(db: Database, committee: CommitteeId): Promise<Keys> {
-  const events = await new Journal(db).all(committeeScope(committee), ['imported'])
+  const events = await new JournalStore(db).all(committeeScope(committee), ['imported'])
   const bodies = events.map(({ body }) => CommitteeEventBody.parse(body))
   return {
-    own: await new Meta(db).signingKey(),
+    own: await new InstallationMeta(db).signingKey(),
     imported: bodies.flatMap((body) => (body.kind === 'imported' ? body.keys : [])),
   }
 }
@@ -83,7 +83,7 @@ export async function verifyAdoption(db: Database, plan: PlanEvents): Promise<Co
     const { id } = round
     const row = rows.find((one) => one.round === id)
     if (row === undefined) {
-      const isLost = (await new Journal(db).gaps(planScope(plan.id))).rounds.includes(id)
+      const isLost = (await new JournalStore(db).gaps(planScope(plan.id))).rounds.includes(id)
       if (isLost && round !== currentRound(rounds)) continue
       return fault(id, 'the row is missing')
     }

@@ -3,14 +3,14 @@ import { StampedCommitteeEvent, StampedPlanEvent } from '#shared/record/events.t
 import { replay } from '#shared/record/reduce.ts'
 import { reduceRoster } from '#shared/record/roster.ts'
 import type { Database } from '../database.ts'
-import { committeeScope, Journal, planScope } from '../record/journal.ts'
+import { committeeScope, JournalStore, planScope } from '../record/journal.ts'
 import type { Corruption } from './types.ts'
 import { verifyAdoption } from './verifyAdoption.ts'
 
 /** Compares the member rows with the committee's journal. */
 async function verifyMembers(
   { query }: Database,
-  journal: Journal,
+  journal: JournalStore,
   committee: CommitteeId,
 ): Promise<Corruption | null> {
   const roster = reduceRoster(
@@ -34,7 +34,7 @@ async function verifyMembers(
 }
 
 /** Compares each plan's stage, frozen texts and seal with its journal. */
-async function verifyPlans(db: Database, journal: Journal): Promise<Corruption | null> {
+async function verifyPlans(db: Database, journal: JournalStore): Promise<Corruption | null> {
   for (const { id, committee, stage, amends } of await db.query
     .selectFrom('plans')
     .select(['id', 'committee', 'stage', 'amends'])
@@ -51,7 +51,7 @@ async function verifyPlans(db: Database, journal: Journal): Promise<Corruption |
 
 /** Checks every hash chain, then the rows that are derived from the journals. */
 export async function verifyRecord(db: Database): Promise<Corruption | null> {
-  const journal = new Journal(db)
+  const journal = new JournalStore(db)
   const scopes = await db.query.selectFrom('journal').select('scope').distinct().orderBy('scope').execute()
   for (const { scope } of scopes) {
     const seq = await journal.firstBroken(scope)

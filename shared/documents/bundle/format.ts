@@ -1,6 +1,6 @@
 /** The verification bundle's format, specified in docs/develop/formats.md. */
 import { z } from 'zod'
-import { hasText } from '#shared/plan/files/bytes.ts'
+import { hasAsciiAt } from '#shared/plan/files/bytes.ts'
 import { embedFiles } from '#shared/plan/files/embeddedFile.ts'
 import type { FileContents } from '#shared/plan/files/file.ts'
 import { PlanId, UserId } from '#shared/plan/ids.ts'
@@ -19,7 +19,7 @@ export const isDocumentName = (name: string): boolean =>
 
 /** Tells a bundle, even a damaged one, from the documents that people also bring to be checked. */
 export const isBundle = (name: string, bytes: Uint8Array): boolean =>
-  !hasText(bytes, 'PK') && (hasText(bytes, '{"') || !isDocumentName(name))
+  !hasAsciiAt(bytes, 'PK') && (hasAsciiAt(bytes, '{"') || !isDocumentName(name))
 
 export const BundleHeader = z.object({
   format: z.literal(BUNDLE_FORMAT),

@@ -7,8 +7,8 @@ import {
   correctionLines,
   reopeningLine,
 } from '#shared/record/adoption/explainCorrections.ts'
-import { resultOf } from '#shared/record/adoption/rounds.ts'
-import type { Verdict } from './verify.ts'
+import { roundResult } from '#shared/record/adoption/rounds.ts'
+import type { BundleVerdict } from './verify.ts'
 
 const SIMPLIFIED = {
   line: (line: number) => `第 ${line} 行：`,
@@ -91,7 +91,7 @@ const WORDS: Record<Plan['lang'], typeof SIMPLIFIED> = {
 }
 
 /** States only what was checked. It never shows the file's own code, which would prove nothing if typed back. */
-export function reportVerdict(verdict: Verdict, lang: Plan['lang']): string[] {
+export function reportVerdict(verdict: BundleVerdict, lang: Plan['lang']): string[] {
   const words = WORDS[lang]
   if (!verdict.ok)
     return [(verdict.line === null ? '' : words.line(verdict.line)) + words.faults[verdict.fault]]
@@ -115,5 +115,5 @@ export function reportVerdict(verdict: Verdict, lang: Plan['lang']): string[] {
     round.meeting,
     formatDate(round.end?.date ?? '', lang),
   ].join(' · ')
-  return [...lines, meeting, ...explainResult(round.rule, resultOf(round), lang), ...corrections]
+  return [...lines, meeting, ...explainResult(round.rule, roundResult(round), lang), ...corrections]
 }

@@ -13,10 +13,10 @@ import { currentRound, type Round, roundsOf } from '#shared/record/adoption/roun
 import { Seal, sealText, transferText } from '#shared/record/adoption/seal.ts'
 import { CORRECTION_KINDS, hasSignedCorrections } from '#shared/record/adoption/verifyCorrections.ts'
 import { knownEvents, RawEvent } from '#shared/record/events.ts'
-import { canonical, verify } from '#shared/record/journal.ts'
+import { canonical, firstInvalidEvent } from '#shared/record/journal.ts'
 import { remainderIn } from '#shared/record/remainders.ts'
 import { type BundleContent, BundleHeader, endText, type LineType } from './format.ts'
-import { BundleError, type Line, type LineFault, readLines } from './readLines.ts'
+import { BundleError, type BundleLine, type LineFault, readBundleLines } from './readBundleLines.ts'
 
 /** Values from a source other than the file, such as the signed minutes. */
 export type Expected = { code?: string | undefined; key?: string | undefined }
@@ -24,7 +24,7 @@ export type Expected = { code?: string | undefined; key?: string | undefined }
 /** `round` is as corrected, and may be void. */
 export type Verified = BundleContent & { round: Round; reopenings: Reopening[]; issuer: string }
 
-export type Verdict =
+export type BundleVerdict =
   | {
       ok: true
       bundle: Verified
@@ -46,7 +46,7 @@ const isSigned = (key: string, text: string, signature: string): boolean =>
   ed25519.verify(fromHexString(signature), encodeUtf8(text), fromHexString(key), { zip215: false })
 
 /** Anyone can recompute the lines' chain, so the content is checked against its own hashes and signatures. */
-async function verifyContent(lines: readonly Line[]): Promise<Verified> {
+async function verifyContent(lines: readonly BundleLine[]): Promise<Verified> {
   let number = 0
   const next = <T>(type: LineType, schema: z.ZodType<T>): T => {
     const line = lines[number++]
@@ -66,7 +66,13 @@ async function verifyContent(lines: readonly Line[]): Promise<Verified> {
   const withheld = new Set(
     events.flatMap((event) => (header.version >= 3 && event.withheld ? event.seq : [])),
   )
-  const broken = await verify(`plan:${plan}`, events, fingerprintOf, header.version === 1, withheld)
+  const broken = await firstInvalidEvent(
+    `plan:${plan}`,
+    events,
+    fingerprintOf,
+    header.version === 1,
+    withheld,
+  )
   if (broken !== null) throw new BundleError('altered', TEXT_LINE + broken)
 
   const files = new Map<FileHash, FileContent>()
@@ -112,9 +118,9 @@ const normalizeKey = (key: string): string =>
     .toLowerCase()
     .replace(/[\s\p{Pd}]/gu, '')
 
-export async function verifyBundle(bytes: Uint8Array, { code, key }: Expected = {}): Promise<Verdict> {
+export async function verifyBundle(bytes: Uint8Array, { code, key }: Expected = {}): Promise<BundleVerdict> {
   try {
-    const bundle = await verifyContent(readLines(bytes))
+    const bundle = await verifyContent(readBundleLines(bytes))
     const { seal } = bundle
     if (code !== undefined && !matchesCode(seal.fingerprint, code))
       return { ok: false, fault: 'wrong-code', line: null }

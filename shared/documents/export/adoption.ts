@@ -4,23 +4,31 @@ import { paragraph } from '#shared/reading/render/build.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
 import type { RenderedDocument, TextBlock } from '#shared/reading/render/tree.ts'
 import { adoptedBy } from '#shared/record/adoption/bodies.ts'
-import { codeOf } from '#shared/record/adoption/code.ts'
-import type { Correction } from '#shared/record/adoption/corrections.ts'
+import { checkCodeOf } from '#shared/record/adoption/code.ts'
+import type { MeetingCorrection } from '#shared/record/adoption/corrections.ts'
 import { correctionLines, oneLine } from '#shared/record/adoption/explainCorrections.ts'
 import { type Round, wasAdopted } from '#shared/record/adoption/rounds.ts'
 
 /** The meeting that adopts a plan. `date` is an ISO date. */
-export type Meeting = { meeting: string; date: string; amended?: true | undefined; isVoid?: true | undefined }
+export type AdoptingMeeting = {
+  meeting: string
+  date: string
+  amended?: true | undefined
+  isVoid?: true | undefined
+}
 
 /** What an export says about a plan's adoption. */
-export type Adoption = Meeting & { code: string; corrections?: readonly Correction[] | undefined }
+export type Adoption = AdoptingMeeting & {
+  code: string
+  corrections?: readonly MeetingCorrection[] | undefined
+}
 
 export const adoptionOf = (round: Round | null | undefined): Adoption | undefined =>
   round && wasAdopted(round) && round.end?.date
     ? {
         meeting: round.meeting,
         date: round.end.date,
-        code: codeOf(round.fingerprint),
+        code: checkCodeOf(round.fingerprint),
         ...(round.amends && { amended: true }),
         ...(round.status === 'void' && { isVoid: true }),
         ...(round.corrections && { corrections: round.corrections }),
@@ -38,7 +46,7 @@ export const codeLine = (code: string, lang: Plan['lang']): string =>
 
 /** The 题注. shared/reading/inputs/exportMarks.ts recognizes it. */
 export function adoptionNote(
-  { meeting, date, amended, isVoid }: Meeting,
+  { meeting, date, amended, isVoid }: AdoptingMeeting,
   lang: Plan['lang'],
   locale?: string,
 ): string {

@@ -1,8 +1,8 @@
 /** The widths of an annex's columns. Most of its cells are short or empty, so the titles get most of the room. */
-import { sum, toShares } from '#shared/plan/blocks/columns.ts'
+import { plainSum, toShares } from '#shared/plan/blocks/columns.ts'
 import { isCompactAnnex } from '#shared/reading/render/annex.ts'
-import type { Table } from '#shared/reading/render/tree.ts'
-import { textOf } from '#shared/reading/render/walk.ts'
+import type { RenderedTable } from '#shared/reading/render/tree.ts'
+import { renderedText } from '#shared/reading/render/walk.ts'
 import { TABLE_POINTS } from './annexLayout.ts'
 import { textWidth } from './characters.ts'
 
@@ -25,11 +25,11 @@ function leastWidth(text: string, line: number): number {
 }
 
 /** `available` is the width of a Chinese page in em. */
-export function annexShares(table: Table, available: number): number[] {
+export function annexShares(table: RenderedTable, available: number): number[] {
   const { rows, columns } = table
   const cells = rows.flat().filter(({ columnSpan }) => columnSpan === 1)
   const texts = Array.from({ length: columns }, (_, at) =>
-    cells.flatMap(({ column, blocks }) => (column === at ? textOf(blocks) : [])),
+    cells.flatMap(({ column, blocks }) => (column === at ? renderedText(blocks) : [])),
   )
   const chineseRoom = isCompactAnnex(table) ? TABLE_POINTS.usual / TABLE_POINTS.compact : 1
   const room = available * (isChinese(texts[0]?.[0] ?? '') ? chineseRoom : ENGLISH_ROOM)
@@ -38,18 +38,18 @@ export function annexShares(table: Table, available: number): number[] {
     // A heading may wrap before its currency.
     const least = widest([...heading.split(/(?=（)/u), ...values].map((text) => leastWidth(text, line)))
     const excess = values.map((text) => Math.max(0, textWidth(text) * 1.1 - least))
-    return { least: least + PADDING_EMS, wanted: widest(excess), overflow: sum(excess) }
+    return { least: least + PADDING_EMS, wanted: widest(excess), overflow: plainSum(excess) }
   })
-  const spare = Math.max(0, room - sum(needs.map(({ least }) => least)))
-  const allOverflow = sum(needs.map(({ overflow }) => overflow)) || 1
+  const spare = Math.max(0, room - plainSum(needs.map(({ least }) => least)))
+  const allOverflow = plainSum(needs.map(({ overflow }) => overflow)) || 1
   // The spare room goes where the most text would wrap. The titles take what the others do not need.
   const widths = needs.map(({ least, wanted, overflow }, at) =>
     at === TITLE_COLUMN ? 0 : least + Math.min(wanted, (spare * overflow) / allOverflow),
   )
   // If another column would be wider than the titles, the two share their room. Otherwise every column would shrink.
-  const [rest, most] = [room - sum(widths), widest(widths)]
+  const [rest, most] = [room - plainSum(widths), widest(widths)]
   const rival = widths.indexOf(most)
   const shared = Math.max(needs[rival]?.least ?? 0, Math.min(most, (rest + most) / 2))
   const fitted = widths.with(rival, shared)
-  return toShares(fitted.with(TITLE_COLUMN, Math.max(room - sum(fitted), ...fitted)))
+  return toShares(fitted.with(TITLE_COLUMN, Math.max(room - plainSum(fitted), ...fitted)))
 }

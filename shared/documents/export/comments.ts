@@ -2,7 +2,7 @@ import type * as Y from 'yjs'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
 import type { Remark, Thread } from '#shared/record/threads.ts'
 import { anchorResolver } from '#shared/text/anchorResolver.ts'
-import { contextOf, placeOfBlocks } from '#shared/text/anchors.ts'
+import { anchorContextOf, placeOfBlocks } from '#shared/text/anchors.ts'
 import { movedBy } from '#shared/text/merge/applying/patchText.ts'
 import { passagesOfDoc, type Spot } from '#shared/text/passages.ts'
 
@@ -13,7 +13,7 @@ export type TextPosition = { block: BlockId; paragraph: number; offset: number }
 export type Byline = (remark: Remark) => { author: string; date: Date }
 
 /** An imported remark names its Word author, then who imported it. */
-export const authorOf = (remark: Remark, byline: Byline): string =>
+export const remarkAuthor = (remark: Remark, byline: Byline): string =>
   remark.word?.author ? `${remark.word.author} (${byline(remark).author})` : byline(remark).author
 
 export type ExportThread = {
@@ -37,7 +37,7 @@ export function withContexts<T extends Pick<Thread, 'anchor' | 'suggestion' | 'b
     const source = passagesOfDoc(doc)
     const place = anchorResolver(doc, source)(anchor)
     if (place.kind !== 'range' || place.changed) return thread
-    return { ...thread, anchor: { ...anchor, ...contextOf(source.passages, place) } }
+    return { ...thread, anchor: { ...anchor, ...anchorContextOf(source.passages, place) } }
   })
 }
 
@@ -73,7 +73,7 @@ export function locateThreads(doc: Y.Doc, threads: readonly Thread[], byline: By
     comments: [thread, ...thread.replies].flatMap((remark) =>
       remark.text === null
         ? []
-        : [{ ...byline(remark), author: authorOf(remark, byline), text: remark.text }],
+        : [{ ...byline(remark), author: remarkAuthor(remark, byline), text: remark.text }],
     ),
   }))
 }

@@ -1,4 +1,4 @@
-import { sum, TABLE_EMS } from '#shared/plan/blocks/columns.ts'
+import { plainSum, TABLE_EMS } from '#shared/plan/blocks/columns.ts'
 import { printedSize } from '#shared/plan/blocks/image.ts'
 import type { LaidOut } from '#shared/reading/render/layout.ts'
 import type { RenderedBlock, TableCell } from '#shared/reading/render/tree.ts'
@@ -14,16 +14,17 @@ const CHARACTERS = { title: 20, body: 28 }
 function estimateLines(block: LaidOut, before: RenderedBlock | undefined): number {
   if (block.type === 'image') return printedSize(block).height / LINE_PIXELS
   if (block.type === 'list')
-    return sum(block.items.flatMap(({ blocks }) => blocks.map((one) => estimateLines(one, block))))
+    return plainSum(block.items.flatMap(({ blocks }) => blocks.map((one) => estimateLines(one, block))))
   if (block.type === 'monthHeading') return 1
   if (block.type === 'table') {
     const shares = columnShares(block)
     const linesIn = (cell: TableCell): number => {
       const width =
-        (sum(shares.slice(cell.column, cell.column + cell.columnSpan)) * TABLE_EMS.portrait) / sum(shares)
+        (plainSum(shares.slice(cell.column, cell.column + cell.columnSpan)) * TABLE_EMS.portrait) /
+        plainSum(shares)
       return Math.max(cell.blocks.length, Math.ceil(contentEms(cell) / Math.max(1, width - 1))) / cell.rowSpan
     }
-    return sum(
+    return plainSum(
       block.rows.map((cells) => Math.max(1, ...cells.map(linesIn)) * LINES.cellLine + LINES.cellPadding),
     )
   }
@@ -35,13 +36,13 @@ function estimateLines(block: LaidOut, before: RenderedBlock | undefined): numbe
   const lines = blockText(block)
     .split('\n')
     .map((line) => (isTitle ? textWidth(line) / CHARACTERS.title : (textWidth(line) + 2) / CHARACTERS.body))
-  return sum(lines.map(Math.ceil)) + (hasGap ? 1 : 0)
+  return plainSum(lines.map(Math.ceil)) + (hasGap ? 1 : 0)
 }
 
 /** Whether the red head gives up its blank lines: on a landscape page, and where that keeps a notice on one page. */
 export function hasCompactHead({ orientation, blocks }: PageSection): boolean {
   if (orientation === 'landscape') return true
   if (blocks.length > LINES.page) return false
-  const lines = sum(blocks.map((block, index) => estimateLines(block, blocks[index - 1])))
+  const lines = plainSum(blocks.map((block, index) => estimateLines(block, blocks[index - 1])))
   return lines + LINES.head > LINES.page && lines + LINES.compactHead <= LINES.page + 1
 }

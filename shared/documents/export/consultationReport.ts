@@ -1,13 +1,13 @@
 import { encodeUtf8 } from 'lib0/string'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { REPORT_WIDTHS, reportPaper } from '../papers/report.ts'
-import type { Report } from './discussion.ts'
+import type { ConsultationReport } from './discussion.ts'
 import type { DocxOptions } from './docx/writeDocx.ts'
 import type { ReportFormat } from './formats.ts'
 import { writeHtml } from './html.ts'
 
-export async function writeReport(
-  report: Report,
+export async function writeConsultationReport(
+  report: ConsultationReport,
   plan: RenderedDocument,
   format: ReportFormat,
   options: Pick<DocxOptions, 'footer' | 'locale'> = {},

@@ -5,9 +5,9 @@ import { asSheetText } from './formulas.ts'
 import { type Adoption, ADOPTION_LABELS } from './adoption.ts'
 import { printable } from './characters.ts'
 import { LABELS } from './labels.ts'
-import { type Column, costRow, goalRow, itemRow, type SheetRow, withNumericAmount } from './rows.ts'
+import { type ExportColumn, costRow, goalRow, itemRow, type SheetRow, withNumericAmount } from './rows.ts'
 
-const COLUMNS: readonly Column[] = [
+const COLUMNS: readonly ExportColumn[] = [
   'kind',
   'text',
   'deadline',

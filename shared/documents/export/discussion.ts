@@ -5,11 +5,11 @@ import { monthName } from '#shared/reading/reader/values.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { blockText, walk } from '#shared/reading/render/walk.ts'
 import {
-  type Answer,
+  type ConsultationAnswer,
   closingDate,
   type Consultation,
-  type Decision,
-  decisionOn,
+  type CommentDecision,
+  threadDecision,
 } from '#shared/record/consultation.ts'
 import { withoutMentions } from '#shared/record/consultation/mentions.ts'
 import { isOpinion } from '#shared/record/threadOutcomes.ts'
@@ -17,7 +17,7 @@ import { moveLabel, REPORT_WORDS, type ReportWords } from '#shared/record/consul
 import { quoteOf, type Remark, suggestedText, type Thread } from '#shared/record/threads.ts'
 import { placedMonths } from '#shared/text/merge/applying/patchText.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
-import { authorOf, type Byline, type ExportThread, locateThreads, withContexts } from './comments.ts'
+import { remarkAuthor, type Byline, type ExportThread, locateThreads, withContexts } from './comments.ts'
 import { type SuggestedValues, suggestedValues } from './suggestedValues.ts'
 
 const MAX_EXCERPT_LENGTH = 80
@@ -25,14 +25,14 @@ const MAX_EXCERPT_LENGTH = 80
 export type Discussion = { threads: readonly Thread[]; byline: Byline; consultation?: Consultation }
 
 /** One comment as it is printed. */
-export type ReportEntry = {
+export type ConsultationReportEntry = {
   section: string
   quote: string
   author: string
   /** The suggestion and the comment, without replies. */
   text: string
   /** Null if it is unanswered, or was resolved without a decision. */
-  decision: Decision | null
+  decision: CommentDecision | null
   /** The decision in words, or what stands in its place. */
   outcome: string
   /** The answer's reason and any replies that it does not omit, one to a line. */
@@ -40,17 +40,17 @@ export type ReportEntry = {
 }
 
 /** 征求意见采纳情况表. `rows` are the `entries` as cells, each starting with its number. */
-export type Report = {
+export type ConsultationReport = {
   title: string
   summary: string[]
   /** The summary's last line: how many comments came, and what became of them. */
   total: string
   columns: string[]
   rows: [number, ...string[]][]
-  entries: ReportEntry[]
+  entries: ConsultationReportEntry[]
 }
 
-export function excerpt(text: string): string {
+export function quoteExcerpt(text: string): string {
   const characters = Array.from(text)
   return characters.length > MAX_EXCERPT_LENGTH
     ? `${characters.slice(0, MAX_EXCERPT_LENGTH).join('')}…`
@@ -116,7 +116,7 @@ const peopleIn = (threads: readonly Thread[], byline: Byline): string[] => [
 /** Unless the answer omits replies, one by the person who decided is their reason, and other people's carry their names. */
 function reasonOf(
   { replies }: Thread,
-  answer: Answer | undefined,
+  answer: ConsultationAnswer | undefined,
   clean: (text: string) => string,
   signed: (reply: Remark, text: string) => string,
 ): string {
@@ -127,7 +127,7 @@ function reasonOf(
   return [...new Set([clean(answer?.text ?? ''), ...lines])].filter(Boolean).join('\n')
 }
 
-const passageOf = ({ section, quote }: ReportEntry, words: ReportWords): string =>
+const passageOf = ({ section, quote }: ConsultationReportEntry, words: ReportWords): string =>
   section.endsWith(quote) ? section : `${section}\n${words.quote(quote)}`.trim()
 
 /** Each block's position and top-level heading. */
@@ -137,7 +137,7 @@ function blockPlaces(
 ): Map<BlockId, { order: number; section: string }> {
   const headings = new Map<BlockId | null, string>()
   for (const block of walk(blocks))
-    if (block.type === 'heading' && block.level === 1) headings.set(block.id, excerpt(blockText(block)))
+    if (block.type === 'heading' && block.level === 1) headings.set(block.id, quoteExcerpt(blockText(block)))
   let section = ''
   return new Map(
     passagesOfDoc(doc).passages.map(({ block }, order) => {
@@ -153,11 +153,11 @@ export function buildReport(
   document: RenderedDocument,
   discussion: Discussion,
   locale?: string,
-): Report {
+): ConsultationReport {
   const { byline, consultation } = discussion
   const threads = withContexts(doc, discussion.threads.filter(isOpinion))
   const words = REPORT_WORDS[document.lang]
-  const nameOf = (remark: Remark): string => authorOf(remark, byline)
+  const nameOf = (remark: Remark): string => remarkAuthor(remark, byline)
   const places = blockPlaces(doc, document)
   const located = locateThreads(doc, threads, byline)
   const people = peopleIn(threads, byline)
@@ -170,11 +170,11 @@ export function buildReport(
     const isGeneral = order === 0 && heading === '' && thread.anchor?.from === null && !thread.anchor.month
     const section = isGeneral ? words.whole : heading
     const values = suggestedValues(doc, thread, document.lang)
-    const quote = isGeneral ? '' : excerpt((values?.isComplete && values.entry) || quoteOf(thread))
+    const quote = isGeneral ? '' : quoteExcerpt((values?.isComplete && values.entry) || quoteOf(thread))
     // A wording may quote only a figure, which says nothing without its entry.
     const entry = values === null || quote.includes(values.entry) ? '' : values.entry
     const answer = consultation?.answers.get(thread.id)
-    const decision = decisionOn(thread, answer)
+    const decision = threadDecision(thread, answer)
     const outcome = decision ? words.decisions[decision] : words[thread.resolved ? 'resolved' : 'unanswered']
     const author = thread.text === null ? '' : nameOf(thread)
     const text = threadText({ ...thread, text: thread.text && clean(thread.text) }, document.lang, values)

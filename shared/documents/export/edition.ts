@@ -9,13 +9,20 @@ import { blockText } from '#shared/reading/render/walk.ts'
 import { correctionLines } from '#shared/record/adoption/explainCorrections.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
-import { type Adoption, adoptionNote, closingNotes, codeLine, type Meeting, underTitle } from './adoption.ts'
+import {
+  type Adoption,
+  adoptionNote,
+  closingNotes,
+  codeLine,
+  type AdoptingMeeting,
+  underTitle,
+} from './adoption.ts'
 import { textWidth } from './characters.ts'
 
 /** A `preview` looks like the file that a meeting would adopt, but has no code. `unmarked` adds nothing. */
 export type Edition =
   | { kind: 'draft' | 'unmarked' }
-  | { kind: 'preview'; meeting: Meeting }
+  | { kind: 'preview'; meeting: AdoptingMeeting }
   | { kind: 'adopted'; adoption: Adoption }
 
 export type PrintedEdition = {
@@ -87,7 +94,7 @@ function withDraftMark(document: RenderedDocument): RenderedDocument {
 
 function withNote(
   document: RenderedDocument,
-  meeting: Meeting,
+  meeting: AdoptingMeeting,
   locale: string | undefined,
 ): RenderedDocument {
   const note = paragraph(adoptionNote(meeting, document.lang, locale), 'center')

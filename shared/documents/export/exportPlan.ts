@@ -12,7 +12,7 @@ import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import type { Sealing } from '../review/stampKeys.ts'
 import { type Adoption, withAdoption } from './adoption.ts'
-import { writeReport } from './consultationReport.ts'
+import { writeConsultationReport } from './consultationReport.ts'
 import { writeCsv } from './csv.ts'
 import { buildReport, type Discussion, marginThreads } from './discussion.ts'
 import { type Edition, editionOf, printEdition } from './edition.ts'
@@ -26,7 +26,7 @@ import {
 } from './formats.ts'
 import { writeHtml } from './html.ts'
 import { writeJson } from './json.ts'
-import type { Loss } from './losses.ts'
+import type { ExportLoss } from './losses.ts'
 import { writeMarkdown } from './markdown.ts'
 import { withPrintedRanges } from './printedRanges.ts'
 import { checkRowCount, rowsOfDoc } from './rowLimit.ts'
@@ -55,7 +55,12 @@ export type ExportSource = {
   loadFile?: (hash: FileHash) => Promise<FileContent | null>
 }
 
-export type ExportedFile = { name: string; mediaType: string; bytes: Uint8Array<ArrayBuffer>; losses: Loss[] }
+export type ExportedFile = {
+  name: string
+  mediaType: string
+  bytes: Uint8Array<ArrayBuffer>
+  losses: ExportLoss[]
+}
 
 /** A calendar was requested for a plan that names no year, without the `year` option. */
 export class YearRequiredError extends Error {}
@@ -63,22 +68,22 @@ export class YearRequiredError extends Error {}
 /** The option `fields` asks for another paper than the one that was frozen. */
 export class FrozenFieldsError extends Error {}
 
-type Output = ({ text: string } | { bytes: Uint8Array }) & { losses?: readonly Loss[] }
+type Output = ({ text: string } | { bytes: Uint8Array }) & { losses?: readonly ExportLoss[] }
 type Writer = (
   input: ExportSource & RenderedPlan & { files: FileContents; footer: string },
   options: ExportOptions,
 ) => Output | Promise<Output>
 
-type Format = { load: () => Writer | Promise<Writer>; omits: (rendered: RenderedPlan) => Loss[] }
+type Format = { load: () => Writer | Promise<Writer>; omits: (rendered: RenderedPlan) => ExportLoss[] }
 
 /** An annex shows every corrected value. */
-const unprintedCorrections = ({ plan: { goals, monthly }, annex }: RenderedPlan): Loss[] =>
+const unprintedCorrections = ({ plan: { goals, monthly }, annex }: RenderedPlan): ExportLoss[] =>
   !annex &&
   [...goals, ...monthly].some(({ fixed }) => fixed.some((field) => field !== 'owners' && field !== 'amount'))
     ? ['corrections']
     : []
 
-const prose = ({ plan: { goals, monthly } }: RenderedPlan): Loss[] =>
+const prose = ({ plan: { goals, monthly } }: RenderedPlan): ExportLoss[] =>
   goals.length + monthly.length === 0 ? ['prose', 'no-entries'] : ['prose']
 
 const isChosen = ({ internal }: Thread, { comments, internalComments }: ExportOptions): boolean =>
@@ -194,7 +199,7 @@ export async function exportPlan(
   if (options.report === 'consultation' && source.discussion) {
     const report = buildReport(source.doc, document, source.discussion, options.locale)
     const bytes = new Uint8Array(
-      await writeReport(report, document, ReportFormat.parse(format), { locale: options.locale }),
+      await writeConsultationReport(report, document, ReportFormat.parse(format), { locale: options.locale }),
     )
     const name = exportFileName(`${report.title} ${document.title ?? ''}`, format)
     return { name, mediaType: MEDIA_TYPES[format], bytes, losses: [] }

@@ -1,4 +1,4 @@
-import { sum } from '#shared/plan/blocks/columns.ts'
+import { plainSum } from '#shared/plan/blocks/columns.ts'
 import { dataUrl } from '#shared/plan/files/dataUrl.ts'
 import { type FileContents, FileHash } from '#shared/plan/files/file.ts'
 import { imageLabel, printedSize } from '#shared/plan/blocks/image.ts'
@@ -11,8 +11,8 @@ import type {
   ImageBlock,
   RenderedBlock,
   RenderedDocument,
-  Run,
-  Table,
+  RenderedRun,
+  RenderedTable,
   TableCell,
   TextBlock,
 } from '#shared/reading/render/tree.ts'
@@ -24,7 +24,7 @@ import { printable } from './characters.ts'
 import { hasCompactHead } from './compactHead.ts'
 import type { WrittenText } from './formatLoss.ts'
 import { HTML_TYPOGRAPHY } from './htmlStyles.ts'
-import { columnShares, type PageSection, sectionsOf } from './pages.ts'
+import { columnShares, type PageSection, pageSectionsOf } from './pages.ts'
 import { type Hanging, typedLines } from './typedLists.ts'
 
 const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
@@ -43,7 +43,8 @@ const MARK_TAGS = [
   ['subscript', 'sub'],
 ] as const
 
-export const markTags = (run: Run): string[] => MARK_TAGS.filter(([mark]) => run[mark]).map(([, tag]) => tag)
+export const markTags = (run: RenderedRun): string[] =>
+  MARK_TAGS.filter(([mark]) => run[mark]).map(([, tag]) => tag)
 
 export const wrapInTags = (tags: readonly string[], html: string): string =>
   tags.reduceRight((inner, tag) => `<${tag}>${inner}</${tag}>`, html)
@@ -58,7 +59,7 @@ function element(tag: string, attributes: Record<string, string | number | false
 
 const RED_TEXT = 'color:#f00'
 
-function writeRun(run: Run): string {
+function writeRun(run: RenderedRun): string {
   const marked = wrapInTags(markTags(run), escapeHtml(run.text).replaceAll('\n', '<br>'))
   const html = run.red ? element('span', { style: RED_TEXT }, marked) : marked
   return run.href === undefined ? html : element('a', { href: run.href, rel: LINK.rel }, html)
@@ -120,13 +121,13 @@ const writeCell = ({ header, rowSpan, columnSpan, blocks }: TableCell): string =
   )
 
 /** Whether the first row can be repeated on each page. */
-export const hasHeaderRow = ({ rows: [first = [], second] }: Table): boolean =>
+export const hasHeaderRow = ({ rows: [first = [], second] }: RenderedTable): boolean =>
   second !== undefined && first.length > 0 && first.every(({ header, rowSpan }) => header && rowSpan === 1)
 
 /** More columns than this get a smaller font. */
 const MAX_NORMAL_COLUMNS = 8
 
-function writeTable(table: Table): string {
+function writeTable(table: RenderedTable): string {
   const isCompact = isCompactAnnex(table)
   const kept = isCompact ? closingRows(table).slice(1) : []
   const rows = table.rows.map(
@@ -141,7 +142,9 @@ function writeTable(table: Table): string {
     class: table.columns > MAX_NORMAL_COLUMNS && 'wide',
   }
   const shares = columnShares(table)
-  const columns = shares.map((share) => `<col style="width:${((100 * share) / sum(shares)).toFixed(1)}%">`)
+  const columns = shares.map(
+    (share) => `<col style="width:${((100 * share) / plainSum(shares)).toFixed(1)}%">`,
+  )
   return element(
     'table',
     attributes,
@@ -218,7 +221,7 @@ export function mastheadHtml(
 
 /** A whole document, with its red head and pages. `end` is HTML for the last page. */
 export function documentHtml(document: RenderedDocument, end = ''): string {
-  const sections = sectionsOf(document.blocks)
+  const sections = pageSectionsOf(document.blocks)
   const { hangs } = HTML_TYPOGRAPHY[document.lang]
   return sections
     .map(({ orientation, blocks }, index) => {

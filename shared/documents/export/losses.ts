@@ -2,7 +2,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import type { FormatLoss } from './formatLoss.ts'
 
 /** Something in a plan that an exported file does not carry. */
-export type Loss =
+export type ExportLoss =
   | FormatLoss
   | 'prose'
   | 'comments'
@@ -15,7 +15,7 @@ export type Loss =
   | 'wide-tables'
 
 /** Shown by both the page and the command line. */
-export const LOSS_MESSAGES: Record<Plan['lang'], Record<Loss, string>> = {
+export const LOSS_MESSAGES: Record<Plan['lang'], Record<ExportLoss, string>> = {
   'zh-Hans': {
     prose: '只含任务表的内容，不含其余正文。',
     comments: '不含意见。',

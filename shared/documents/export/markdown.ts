@@ -7,8 +7,8 @@ import type {
   List,
   RenderedBlock,
   RenderedDocument,
-  Run,
-  Table,
+  RenderedRun,
+  RenderedTable,
   TableCell,
   TextBlock,
 } from '#shared/reading/render/tree.ts'
@@ -36,7 +36,7 @@ const canDelimit = (inside = '', outside = ' '): boolean =>
   /[\p{L}\p{N}]/u.test(inside) || (/\S/u.test(inside) && /[ \p{P}]/u.test(outside))
 
 /** Uses Markdown's delimiters where they are unambiguous, and inline HTML elsewhere. */
-function writeRun(run: Run, before: Run | undefined, after: Run | undefined): string {
+function writeRun(run: RenderedRun, before: RenderedRun | undefined, after: RenderedRun | undefined): string {
   const tags = markTags(run)
   const delimiter = DELIMITERS[tags.join()]
   const isSafe =
@@ -72,7 +72,7 @@ const writeCell = ({ blocks }: TableCell): string =>
     block.type === 'image' ? writeImage(block) : writeInline(block),
   ).replaceAll('\n', '<br>')
 
-function writeTable({ rows, columns }: Table): string {
+function writeTable({ rows, columns }: RenderedTable): string {
   const lines = rows.map((row) => `| ${rowFields(row, columns, writeCell).join(' | ')} |`)
   return lines.toSpliced(1, 0, `|${' --- |'.repeat(columns)}`).join('\n')
 }

@@ -1,11 +1,11 @@
 /** Divides a document at its page breaks, and decides what Word and HTML must lay out alike. */
-import { contentShares, sum, TABLE_EMS } from '#shared/plan/blocks/columns.ts'
+import { contentShares, plainSum, TABLE_EMS } from '#shared/plan/blocks/columns.ts'
 import { printedSize } from '#shared/plan/blocks/image.ts'
 import type { Orientation } from '#shared/plan/blocks/layout.ts'
 import { isAnnexTable } from '#shared/reading/render/annex.ts'
 import { type LaidOut, laidOut } from '#shared/reading/render/layout.ts'
-import { partsOf } from '#shared/reading/render/parts.ts'
-import type { RenderedBlock, Table, TableCell } from '#shared/reading/render/tree.ts'
+import { noticePartsByIndex } from '#shared/reading/render/parts.ts'
+import type { RenderedBlock, RenderedTable, TableCell } from '#shared/reading/render/tree.ts'
 import { blockText, mayStartPage, walk } from '#shared/reading/render/walk.ts'
 import { withAnnexType } from './annexLayout.ts'
 import { annexShares } from './annexWidths.ts'
@@ -19,7 +19,7 @@ const EM_PIXELS = 16
 
 /** The length of a cell's content on one line, in em. */
 export const contentEms = ({ blocks }: TableCell): number =>
-  sum(
+  plainSum(
     [...walk(blocks)].map((block) => {
       if (block.type === 'image') return printedSize(block).width / EM_PIXELS
       return 'runs' in block ? textWidth(blockText(block)) : 0
@@ -28,7 +28,7 @@ export const contentEms = ({ blocks }: TableCell): number =>
 
 /** A table's own column widths, or else those for its content in a width of so many em. */
 export function columnShares(
-  table: LaidOut<Table>,
+  table: LaidOut<RenderedTable>,
   available: number = TABLE_EMS.portrait,
 ): readonly number[] {
   const own = [table.layout?.widths, table.widths].find((widths) => widths?.length === table.columns)
@@ -45,8 +45,11 @@ const isBlank = (block: RenderedBlock): boolean =>
   block.type === 'paragraph' && blockText(block).trim() === ''
 
 /** An attachment starts a page even without a break. There is always at least one section. */
-export function sectionsOf(blocks: readonly LaidOut[], orientation: Orientation = 'portrait'): PageSection[] {
-  const parts = partsOf(blocks)
+export function pageSectionsOf(
+  blocks: readonly LaidOut[],
+  orientation: Orientation = 'portrait',
+): PageSection[] {
+  const parts = noticePartsByIndex(blocks)
   let section: PageSection = { orientation, blocks: [] }
   const sections = [section]
   for (const [index, block] of blocks.entries()) {

@@ -1,13 +1,13 @@
 /** Finds the ranges of comments on a paper, which may leave out some of the typed text. */
 import type { BlockId } from '#shared/plan/ids.ts'
 import { tokenDifference } from '#shared/plan/compare/wordDifference.ts'
-import type { PrintedText } from '#shared/reading/render/annex.ts'
+import type { PrintedDocument } from '#shared/reading/render/annex.ts'
 import type { RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'
 import { runsText } from '#shared/reading/render/walk.ts'
 import type { ExportThread, TextPosition } from './comments.ts'
 
 /** Each paragraph with the id that anchors know it by: that of its list item or cell, if it is in one. */
-export function paragraphsOf(
+export function printedParagraphs(
   blocks: readonly RenderedBlock[],
   parent: BlockId | null = null,
 ): { id: BlockId | null; block: TextBlock }[] {
@@ -15,12 +15,12 @@ export function paragraphsOf(
     if (block.type === 'monthHeading' || block.type === 'image') return []
     if ('runs' in block) return [{ id: parent ?? block.id, block }]
     const parts = block.type === 'list' ? block.items : block.rows.flat()
-    return parts.flatMap((part) => paragraphsOf(part.blocks, part.id))
+    return parts.flatMap((part) => printedParagraphs(part.blocks, part.id))
   })
 }
 
 function textsOf(blocks: readonly RenderedBlock[]): (position: TextPosition) => string {
-  const byId = Map.groupBy(paragraphsOf(blocks), ({ id }) => id)
+  const byId = Map.groupBy(printedParagraphs(blocks), ({ id }) => id)
   return ({ block, paragraph }) => runsText(byId.get(block)?.[paragraph]?.block.runs ?? [])
 }
 
@@ -38,7 +38,7 @@ function printedOffset(typed: string, printed: string, offset: number): number {
 /** A thread on nothing but fields that are in the annex covers their paragraph. */
 export function withPrintedRanges<T extends Pick<ExportThread, 'range'>>(
   threads: readonly T[],
-  { document, typed }: PrintedText,
+  { document, typed }: PrintedDocument,
 ): readonly T[] {
   if (typed === undefined || threads.length === 0) return threads
   const [typedAt, printedAt] = [textsOf(typed), textsOf(document.blocks)]

@@ -1,7 +1,7 @@
 import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { ceilingOf, type Goal, type MonthlyItem, type Plan, type Sum } from '#shared/plan/plan.ts'
-import { budgetWords, type Costs, type Entry } from '#shared/reading/budget/total.ts'
-import { correctionNote } from '#shared/reading/budget/words.ts'
+import { budgetWords, type Costs, type BudgetEntry } from '#shared/reading/budget/total.ts'
+import { keptFigureNote } from '#shared/reading/budget/words.ts'
 import { formatAmount, formatMonths, targetInWords, timeInWords } from '#shared/reading/render/notes.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'
 import { sumWords } from '#shared/reading/table/costRows.ts'
@@ -9,9 +9,9 @@ import { budgetParts, costNote, PRINTED_WORDS } from '#shared/reading/table/prin
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { LABELS } from './labels.ts'
 
-export type Column = keyof (typeof LABELS)['en']['columns']
+export type ExportColumn = keyof (typeof LABELS)['en']['columns']
 /** A goal or monthly item as spreadsheet cells. Figures are numbers, so that a column can be summed. */
-export type SheetRow = Partial<Record<Column, string | number>>
+export type SheetRow = Partial<Record<ExportColumn, string | number>>
 
 export function formatTarget(goal: Goal, lang: Plan['lang']): string | number {
   const { comparator, value, valueMax } = goal
@@ -27,7 +27,7 @@ export function formatTarget(goal: Goal, lang: Plan['lang']): string | number {
 export const asidesOf = ({ task, title = task }: MonthlyItem): string[] =>
   (withoutLabelled(task).match(/(?<=[（(])[^（()）]+/gu) ?? []).filter((words) => !title.includes(words))
 
-function timeCells(entry: Entry, months: string, { period, lang }: Plan): SheetRow {
+function timeCells(entry: BudgetEntry, months: string, { period, lang }: Plan): SheetRow {
   const written = timeInWords(entry)
   const { to = '', from = to, time, words } = entry
   const isOutside = to !== '' && (from < (period.from ?? '') || to.slice(0, 7) > (period.to ?? ''))
@@ -43,19 +43,19 @@ function timeCells(entry: Entry, months: string, { period, lang }: Plan): SheetR
 }
 
 /** A budget with its working: 8000元（400元×20）. One that its year keeps has the words as they were adopted. */
-export function budgetWithWorking(entry: Entry, lang: Plan['lang']): string {
+export function budgetWithWorking(entry: BudgetEntry, lang: Plan['lang']): string {
   if (entry.kept) return budgetWords(entry, lang)
   const { sum, working } = budgetParts(entry, lang)
   return working === '' ? sum : PRINTED_WORDS[lang].aside(sum, working)
 }
 
 /** What an entry says that has no column: 待定, 地点：礼堂, 待核对. */
-export function remarksOf(entry: Entry, lang: Plan['lang']): string[] {
+export function remarksOf(entry: BudgetEntry, lang: Plan['lang']): string[] {
   const { words, doubt, fixed } = entry
   const isItem = 'task' in entry
   const status = fixed.includes('pending') ? undefined : words?.status
   return [
-    correctionNote(entry, lang),
+    keptFigureNote(entry, lang),
     isItem && entry.pending ? LABELS[lang].pending : (status ?? ''),
     ...(isItem ? asidesOf(entry) : []),
     doubt === null ? '' : LABELS[lang].doubtful,
@@ -63,7 +63,7 @@ export function remarksOf(entry: Entry, lang: Plan['lang']): string[] {
 }
 
 /** `amount` is a number only if it counts towards the total. The notes say whatever that number does not. */
-function commonCells(entry: Entry, { lang }: Plan, costs: Costs): SheetRow {
+function commonCells(entry: BudgetEntry, { lang }: Plan, costs: Costs): SheetRow {
   const labels = LABELS[lang]
   const { amount, owners, words, fixed } = entry
   const [cost, budget] = [costs.get(entry), budgetWithWorking(entry, lang)]
@@ -114,7 +114,7 @@ export function costRow(cost: Sum, lang: Plan['lang'], isCounted = true): SheetR
 }
 
 /** Puts the text's own words (6月底, 第二季度) in place of their reading, unless the column of times has them. */
-export function withWrittenDeadline(row: SheetRow, entry: Entry, lang: Plan['lang']): SheetRow {
+export function withWrittenDeadline(row: SheetRow, entry: BudgetEntry, lang: Plan['lang']): SheetRow {
   const isReading = entry.words?.due && !entry.time && timeInWords(entry) === ''
   return { ...row, deadline: (isReading && cellsOf(entry, lang).time) || row.deadline }
 }

@@ -1,14 +1,14 @@
 /** Words a suggestion by its entry and fields, as a paper should: 春游, 建议经费由800元改为700元. */
 import type * as Y from 'yjs'
-import { fieldsIn, isBlank, withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { fieldsIn, isBlankValue, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import type { Entry } from '#shared/reading/budget/total.ts'
+import type { BudgetEntry } from '#shared/reading/budget/total.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'
 import type { ChangedField, FieldChange } from '../fieldChanges/compareFields.ts'
-import { readVersions } from '../fieldChanges/readVersions.ts'
-import { type Suggested, versionsOf } from '../fieldChanges/suggestedFields.ts'
+import { fieldChangesOfPatch } from '../fieldChanges/fieldChangesOfPatch.ts'
+import { type SuggestionOfThread, patchVersionsOf } from '../fieldChanges/suggestedFields.ts'
 import { LABELS } from './labels.ts'
 import { budgetWithWorking } from './rows.ts'
 
@@ -24,7 +24,7 @@ export type SuggestedValues = {
   isComplete: boolean
 }
 
-function valuesOf(entry: Entry, lang: Plan['lang']): Map<ChangedField, string> {
+function valuesOf(entry: BudgetEntry, lang: Plan['lang']): Map<ChangedField, string> {
   const { target, time, frequency, owners } = cellsOf(entry, lang)
   const values: [ChangedField, string][] = [
     ['figure', target],
@@ -34,11 +34,11 @@ function valuesOf(entry: Entry, lang: Plan['lang']): Map<ChangedField, string> {
     ['owners', owners],
     ['amount', budgetWithWorking(entry, lang)],
   ]
-  return new Map(values.filter(([, value]) => !isBlank(value)))
+  return new Map(values.filter(([, value]) => !isBlankValue(value)))
 }
 
 /** The same fields as the text has them: 1.5万 in a cell is printed as 15000元. */
-const writtenValuesOf = ({ words = {} }: Entry): Map<ChangedField, string> =>
+const writtenValuesOf = ({ words = {} }: BudgetEntry): Map<ChangedField, string> =>
   new Map([
     ['figure', words.target ?? ''],
     ['months', words.due ?? ''],
@@ -66,14 +66,14 @@ function changesOnly(fields: readonly FieldChange[], old: string, now: string): 
 /** Null for a comment, a move, and a suggestion that changes no field. */
 export function suggestedValues(
   doc: Y.Doc,
-  suggested: Suggested,
+  suggested: SuggestionOfThread,
   lang: Plan['lang'],
 ): SuggestedValues | null {
-  const versions = versionsOf(doc, suggested)
+  const versions = patchVersionsOf(doc, suggested)
   if (versions === undefined || versions.move?.length) return null
   const [old, now] = [describe(versions.from), describe(versions.to)]
   if (old === '' || now === '' || old.length + now.length > MAX_LENGTH) return null
-  const { entry, fields } = readVersions(doc, versions, {
+  const { entry, fields } = fieldChangesOfPatch(doc, versions, {
     lang,
     valuesOf: (one) => valuesOf(one, lang),
     // A measure becomes an entry with its first field.
@@ -87,7 +87,7 @@ export function suggestedValues(
       words.value(words.fields[field], before, after),
   )
   if (changesOnly(fields, old, now)) return { entry, lines, isComplete: true }
-  const written = readVersions(doc, versions, { lang, valuesOf: writtenValuesOf }).fields
+  const written = fieldChangesOfPatch(doc, versions, { lang, valuesOf: writtenValuesOf }).fields
   const listed = written.filter((one) => fields.some(({ field }) => field === one.field))
   return { entry, lines, isComplete: changesOnly(listed, old, now) }
 }

@@ -2,7 +2,7 @@
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { List, RenderedBlock, RenderedDocument } from '#shared/reading/render/tree.ts'
-import { textOf } from '#shared/reading/render/walk.ts'
+import { renderedText } from '#shared/reading/render/walk.ts'
 import type { TableBlock } from '#shared/reading/table/table.ts'
 import { idOfPlace } from '#shared/text/fromDoc.ts'
 
@@ -13,7 +13,7 @@ const isList = (block: RenderedBlock): block is List => block.type === 'list'
 function blocksIn(block: RenderedBlock, position: number): Found[] {
   if (block.type === 'list')
     return block.items.flatMap(({ id, blocks }): Found[] => [
-      { id, kind: 'listItem', text: textOf(blocks.filter((one) => !isList(one))) },
+      { id, kind: 'listItem', text: renderedText(blocks.filter((one) => !isList(one))) },
       ...blocks.filter(isList).flatMap(blocksIn),
     ])
   if (block.type === 'table')
@@ -21,13 +21,17 @@ function blocksIn(block: RenderedBlock, position: number): Found[] {
       cells.map(({ id, blocks }) => ({
         id,
         kind: 'cell',
-        text: textOf(blocks),
+        text: renderedText(blocks),
         cell: { table: position, row },
       })),
     )
   if (!('runs' in block)) return []
   return [
-    { id: block.id, kind: block.type === 'signature' ? 'paragraph' : block.type, text: textOf([block]) },
+    {
+      id: block.id,
+      kind: block.type === 'signature' ? 'paragraph' : block.type,
+      text: renderedText([block]),
+    },
   ]
 }
 

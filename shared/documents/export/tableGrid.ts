@@ -1,18 +1,18 @@
 /** A table as Word needs it: every position filled, and no more columns than Word opens. */
-import type { RenderedDocument, Table, TableCell } from '#shared/reading/render/tree.ts'
+import type { RenderedDocument, RenderedTable, TableCell } from '#shared/reading/render/tree.ts'
 import { walk } from '#shared/reading/render/walk.ts'
 
 const MAX_WORD_COLUMNS = 63
 
 /** `cell` is absent in the ragged rows that concurrent edits leave. `isBelow`: it started in a row above. */
-export type GridCell = { cell: TableCell | undefined; column: number; isBelow: boolean }
+export type TableGridSlot = { cell: TableCell | undefined; column: number; isBelow: boolean }
 
-export function tableGrid({ rows, columns }: Table): GridCell[][] {
+export function tableGrid({ rows, columns }: RenderedTable): TableGridSlot[][] {
   /** By column, the latest cell that started there and its row. */
   const started = new Map<number, { cell: TableCell; row: number }>()
   return rows.map((cells, row) => {
     for (const cell of cells) started.set(cell.column, { cell, row })
-    const filled: GridCell[] = []
+    const filled: TableGridSlot[] = []
     for (let column = 0; column < columns;) {
       const start = started.get(column)
       const covering = start !== undefined && row < start.row + start.cell.rowSpan ? start : undefined
@@ -30,7 +30,7 @@ export const hasWideTable = ({ blocks }: RenderedDocument): boolean =>
   [...walk(blocks)].some((block) => block.type === 'table' && block.columns > MAX_WORD_COLUMNS)
 
 /** A table that is too wide becomes several, each of which repeats the first column. */
-export function splitWideTable(table: Table): Table[] {
+export function splitWideTable(table: RenderedTable): RenderedTable[] {
   const count = tablePartCount(table.columns)
   if (count === 1) return [table]
   const width = Math.ceil((table.columns - 1) / count)

@@ -2,11 +2,11 @@
 import { ceilingOf, type Plan } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
-import { sumsOf } from '#shared/reading/reader/sums.ts'
-import { budgetLines, keptLines } from '#shared/reading/budget/words.ts'
+import { sumsByCurrency } from '#shared/reading/reader/sums.ts'
+import { budgetSummaryLines, keptLines } from '#shared/reading/budget/words.ts'
 import type { RenderedPlan } from '#shared/reading/paper/render.ts'
 import { type AnnexIndex, asTyped, isCompactAnnex } from '#shared/reading/render/annex.ts'
-import { textOf } from '#shared/reading/render/walk.ts'
+import { renderedText } from '#shared/reading/render/walk.ts'
 import { groupRows } from '#shared/reading/table/groups.ts'
 import { PRINTED_WORDS, type PrintedRow, printedRows } from '#shared/reading/table/printedRows.ts'
 import { type TaskRow, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
@@ -19,10 +19,10 @@ import { remarksOf } from './rows.ts'
 import type { Formula, SheetTable } from './sheetTable.ts'
 import { tableBlocksOf } from './tableBlocks.ts'
 import {
-  closingLines,
-  type Column,
+  closingSumLines,
+  type TaskSheetColumn,
   COLUMNS,
-  type Line,
+  type TaskSheetLine,
   sumLines,
   undecidedNotes,
   withCount,
@@ -38,7 +38,7 @@ function rowLine(
   { cost, title, notes, ...printed }: PrintedRow,
   { entry }: TaskRow,
   lang: Plan['lang'],
-): Line {
+): TaskSheetLine {
   const remarks = remarksOf(entry, lang).filter((remark) => !notes.includes(remark))
   return {
     ...printed,
@@ -65,13 +65,13 @@ function withAnnexTitles(table: TaskTable, { document, annex }: RenderedPlan): T
   const titles = new Map(annex.rows.map((row, at) => [keyOf(row), printed.rows[at + 1]?.[column]?.blocks]))
   const rows = table.rows.map((row) => {
     const title = titles.get(keyOf(row))
-    return title ? { ...row, cells: { ...row.cells, title: textOf(title) } } : row
+    return title ? { ...row, cells: { ...row.cells, title: renderedText(title) } } : row
   })
   return { ...table, rows }
 }
 
 /** Each entry is listed once, under its first month or owner. A second owner's heading refers to it. */
-function groupLines(table: TaskTable, grouping: SheetGrouping, annex?: AnnexIndex): Line[] {
+function groupLines(table: TaskTable, grouping: SheetGrouping, annex?: AnnexIndex): TaskSheetLine[] {
   const { lang } = table
   const groups = grouping === 'none' ? null : groupRows(table, grouping)
   const rows = annex
@@ -92,9 +92,10 @@ function groupLines(table: TaskTable, grouping: SheetGrouping, annex?: AnnexInde
   })
 }
 
-function formulasOf(lines: readonly Line[]): Formula[] {
+function formulasOf(lines: readonly TaskSheetLine[]): Formula[] {
   const places = new Map(lines.map((line, index) => [line, index]))
-  const rowsOf = (own: readonly Line[] = []): number[] => own.flatMap((line) => places.get(line) ?? [])
+  const rowsOf = (own: readonly TaskSheetLine[] = []): number[] =>
+    own.flatMap((line) => places.get(line) ?? [])
   return lines.flatMap(({ terms, budget }, row) =>
     terms?.plus.length || terms?.minus?.length
       ? { row, plus: rowsOf(terms.plus), minus: rowsOf(terms.minus), isEmpty: budget === undefined }
@@ -103,7 +104,11 @@ function formulasOf(lines: readonly Line[]): Formula[] {
 }
 
 /** `title` takes what the others leave of an A4 page. */
-function widthsOf(columns: readonly Column[], lines: readonly Line[], limits: typeof LANDSCAPE): number[] {
+function widthsOf(
+  columns: readonly TaskSheetColumn[],
+  lines: readonly TaskSheetLine[],
+  limits: typeof LANDSCAPE,
+): number[] {
   const widths = columns.map((column) => {
     const values = lines.map((line) => (line.isSum && column === 'number' ? '' : line[column]))
     if (column === 'title') return 0
@@ -121,7 +126,10 @@ function widthsOf(columns: readonly Column[], lines: readonly Line[], limits: ty
 /** Says which of an adopted plan's budgets were worked out again. */
 function rereadLines(plan: Plan): string[] {
   const { sums, notes } = totalBudget(plan)
-  return budgetLines({ sums, notes: notes.filter(({ reason }) => reason === 'reread') }, plan.lang).slice(1)
+  return budgetSummaryLines(
+    { sums, notes: notes.filter(({ reason }) => reason === 'reread') },
+    plan.lang,
+  ).slice(1)
 }
 
 export type TaskSheet = Required<Omit<SheetTable, 'title' | 'summary'>> & {
@@ -137,9 +145,9 @@ export function taskSheet(rendered: RenderedPlan, group: SheetGrouping = 'none')
   const table = withAnnexTitles(read, rendered)
   const grouped = groupLines(table, group, annex)
   const parts = group === 'none' ? grouped : grouped.filter(({ isSum }) => isSum)
-  const lines = [...grouped, ...closingLines(table, plan, parts)]
+  const lines = [...grouped, ...closingSumLines(table, plan, parts)]
   const amounts = [...table.totals, ...table.costs.map(({ amount }) => amount), table.stated ?? []].flat()
-  const [currency, second] = sumsOf(amounts)
+  const [currency, second] = sumsByCurrency(amounts)
   const columns = COLUMNS.filter(
     (column) =>
       (column !== 'target' || table.rows.some(({ cells }) => cells.target)) &&

@@ -2,7 +2,7 @@
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
 import { uncountedSums, wrongTotals } from '#shared/reading/budget/total.ts'
 import { noteLine, PRINTED_SUMS } from '#shared/reading/budget/words.ts'
-import { sumsOf } from '#shared/reading/reader/sums.ts'
+import { sumsByCurrency } from '#shared/reading/reader/sums.ts'
 import { currencyKey } from '#shared/reading/reader/values.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
 import { costRows } from '#shared/reading/table/costRows.ts'
@@ -12,46 +12,46 @@ import { TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { TASK_WORDS } from './taskWords.ts'
 
 export const COLUMNS = ['number', 'title', 'target', 'time', 'owners', 'budget', 'currency', 'notes'] as const
-export type Column = (typeof COLUMNS)[number]
+export type TaskSheetColumn = (typeof COLUMNS)[number]
 
-export type Line = Partial<Record<Column, string | number>> & {
+export type TaskSheetLine = Partial<Record<TaskSheetColumn, string | number>> & {
   isSum?: boolean
   /** The lines whose budgets this one adds, and those that it subtracts. */
-  terms?: { plus: readonly Line[]; minus?: readonly Line[] }
+  terms?: { plus: readonly TaskSheetLine[]; minus?: readonly TaskSheetLine[] }
 }
 
 export const withCount = (name: string, count: number, lang: Plan['lang']): string =>
   count > 0 ? PRINTED_WORDS[lang].aside(name, TABLE_WORDS[lang].count(count)) : name
 
-const isIn = ({ currency = '' }: Line, unit: string): boolean =>
+const isIn = ({ currency = '' }: TaskSheetLine, unit: string): boolean =>
   currencyKey(String(currency)) === currencyKey(unit)
 
-const sumsIn = (lines: readonly Line[]): Line[] => lines.filter(({ isSum }) => isSum)
+const sumsIn = (lines: readonly TaskSheetLine[]): TaskSheetLine[] => lines.filter(({ isSum }) => isSum)
 
 /** A line for each currency. With only one in the plan, it also adds the `parts` that have no budget yet. */
 export function sumLines(
   name: string,
   sums: readonly Amount[],
-  parts: readonly Line[],
+  parts: readonly TaskSheetLine[],
   { totals, costs }: TaskTable,
-): Line[] {
-  const lines = sums.map((amount): Line => ({
+): TaskSheetLine[] {
+  const lines = sums.map((amount): TaskSheetLine => ({
     isSum: true,
     budget: ceilingOf(amount),
     currency: amount.unit,
   }))
   const [first = { isSum: true }, ...others] = lines
-  if (sumsOf([...totals, ...costs.map(({ amount }) => amount)]).length <= 1)
+  if (sumsByCurrency([...totals, ...costs.map(({ amount }) => amount)]).length <= 1)
     return [{ ...first, number: name, terms: { plus: parts } }]
   for (const line of lines) line.terms = { plus: parts.filter((part) => isIn(part, String(line.currency))) }
   return [{ ...first, number: name }, ...others]
 }
 
 /** The costs as a group, numbered after the entries. */
-function costLines(table: TaskTable): Line[] {
+function costLines(table: TaskTable): TaskSheetLine[] {
   const { lang, rows, costs } = table
   if (costs.length === 0) return []
-  const lines = costRows(table).map(({ sum }, at): Line => ({
+  const lines = costRows(table).map(({ sum }, at): TaskSheetLine => ({
     number: rows.length + at + 1,
     title: sum.title,
     budget: ceilingOf(sum.amount),
@@ -59,18 +59,26 @@ function costLines(table: TaskTable): Line[] {
     notes: costNote(sum, lang),
   }))
   const name = withCount(TABLE_WORDS[lang].costs, costs.length, lang)
-  return [...sumLines(name, sumsOf(costs.map(({ amount }) => amount)), lines, table), ...lines]
+  return [...sumLines(name, sumsByCurrency(costs.map(({ amount }) => amount)), lines, table), ...lines]
 }
 
 /** The lines between the entries' groups and the total, and those that the total adds. */
-function partLines(table: TaskTable, parts: readonly Line[]): { lines: Line[]; terms: Line[] } {
+function partLines(
+  table: TaskTable,
+  parts: readonly TaskSheetLine[],
+): { lines: TaskSheetLine[]; terms: TaskSheetLine[] } {
   const { lang, rows, combination } = table
   const costs = costLines(table)
   if (combination === 'added') return { lines: costs, terms: [...parts, ...sumsIn(costs)] }
   const words = TASK_WORDS[lang]
-  const entries = sumLines(words.entries, sumsOf(rows.flatMap(({ cost }) => cost ?? [])), parts, table)
+  const entries = sumLines(
+    words.entries,
+    sumsByCurrency(rows.flatMap(({ cost }) => cost ?? [])),
+    parts,
+    table,
+  )
   // The column still adds up if what the costs include is taken off again.
-  const repeated = (combination === 'included' ? entries : []).map((line, at): Line => ({
+  const repeated = (combination === 'included' ? entries : []).map((line, at): TaskSheetLine => ({
     ...line,
     number: at === 0 ? words.repeated : '',
     budget: -Number(line.budget),
@@ -80,7 +88,7 @@ function partLines(table: TaskTable, parts: readonly Line[]): { lines: Line[]; t
   return { lines, terms: sumsIn(lines) }
 }
 
-function statedLines(table: TaskTable, total: readonly Line[]): Line[] {
+function statedLines(table: TaskTable, total: readonly TaskSheetLine[]): TaskSheetLine[] {
   const { lang, stated, combination } = table
   if (stated === null) return []
   const words = TASK_WORDS[lang]
@@ -100,13 +108,17 @@ function statedLines(table: TaskTable, total: readonly Line[]): Line[] {
 }
 
 /** All that follows the entries. `parts` add up to their sum: the groups' headings, or else the rows. */
-export function closingLines(table: TaskTable, plan: Plan, parts: readonly Line[]): Line[] {
+export function closingSumLines(
+  table: TaskTable,
+  plan: Plan,
+  parts: readonly TaskSheetLine[],
+): TaskSheetLine[] {
   const { lang, rows, costs, totals, combination } = table
   const words = PRINTED_WORDS[lang]
   const { lines, terms } = partLines(table, parts)
   const name = withCount(words.total, rows.length + costs.length, lang)
   const uncounted = uncountedSums(plan).length
-  const total: Line[] =
+  const total: TaskSheetLine[] =
     combination === 'undecided'
       ? [{ isSum: true, number: name, budget: words.pending, notes: TASK_WORDS[lang].undecided }]
       : sumLines(name, totals, terms, table)

@@ -3,13 +3,13 @@ import { encodeUtf8 } from 'lib0/string'
 import type { RenderedPlan } from '#shared/reading/paper/render.ts'
 import { taskGrid } from '#shared/reading/paper/taskGrid.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
-import type { Table } from '#shared/reading/render/tree.ts'
+import type { RenderedTable } from '#shared/reading/render/tree.ts'
 import { POINTS, title } from '../papers/blocks.ts'
 import { adoptionLines, closingNotes } from './adoption.ts'
 import { type Edition, printEdition } from './edition.ts'
 import { exportFileName, type ExportOptions, type ReportFormat } from './formats.ts'
 import { writeHtml } from './html.ts'
-import type { Loss } from './losses.ts'
+import type { ExportLoss } from './losses.ts'
 import { checkRowCount } from './rowLimit.ts'
 import { type TaskSheet, taskSheet } from './taskSheet.ts'
 
@@ -17,7 +17,7 @@ import { type TaskSheet, taskSheet } from './taskSheet.ts'
 const MAX_PORTRAIT_ROWS = 26
 
 /** The table in small type, so that its columns hold what they hold in Excel. */
-function smallGrid(sheet: TaskSheet, isPortrait: boolean): Table {
+function smallGrid(sheet: TaskSheet, isPortrait: boolean): RenderedTable {
   const { rows, sums, notes, widths, portraitWidths } = sheet
   const sumRows = new Set(sums.rows)
   const lastRow = rows.findLastIndex((_, index) => !sumRows.has(index))
@@ -32,7 +32,7 @@ function smallGrid(sheet: TaskSheet, isPortrait: boolean): Table {
   return laidOut({ ...table, rows: small }, { slimEnd: true, widths: isPortrait ? portraitWidths : widths })
 }
 
-type Written = { name: string; bytes: Uint8Array; losses: Loss[] }
+type Written = { name: string; bytes: Uint8Array; losses: ExportLoss[] }
 
 export async function writeTaskTable(
   rendered: RenderedPlan,

@@ -18,11 +18,11 @@ export function rowFields(
 export const hangingIndent = (marker: string, text: string): string =>
   marker + text.replace(/\n(?=.)/gu, `\n${' '.repeat(marker.length)}`)
 
-const plainLine = (block: TextBlock | ImageBlock): string =>
+const printableText = (block: TextBlock | ImageBlock): string =>
   printable(block.type === 'image' ? imageLabel(block.alt) : blockText(block))
 
 /** One line per block, and one tab-separated line per table row. */
-export function blocksToText(blocks: readonly RenderedBlock[], inline = plainLine): string {
+export function blocksToText(blocks: readonly RenderedBlock[], inline = printableText): string {
   const cellText = (cell: TableCell): string => blocksToText(cell.blocks, inline).replace(/[\t\r\n]+/gu, ' ')
   const linesOf = (block: RenderedBlock): string[] => {
     switch (block.type) {

@@ -7,14 +7,14 @@ import writeExcelFile, {
 } from 'write-excel-file/universal'
 import type { Plan } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
-import { type Entry, totalBudget, uncountedSums } from '#shared/reading/budget/total.ts'
-import { budgetLines, keptLines, PRINTED_SUMS } from '#shared/reading/budget/words.ts'
+import { type BudgetEntry, totalBudget, uncountedSums } from '#shared/reading/budget/total.ts'
+import { budgetSummaryLines, keptLines, PRINTED_SUMS } from '#shared/reading/budget/words.ts'
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { type Adoption, adoptionLines } from './adoption.ts'
 import { columnWidth, printable, textWidth } from './characters.ts'
 import { LABELS } from './labels.ts'
 import {
-  type Column,
+  type ExportColumn,
   costRow,
   goalRow,
   itemRow,
@@ -27,7 +27,7 @@ import { sumFormulas } from './xlsxFormulas.ts'
 
 type SheetWithSums = Sheet<Blob> & Pick<SheetTable, 'sums'>
 
-const GOAL_COLUMNS: readonly Column[] = [
+const GOAL_COLUMNS: readonly ExportColumn[] = [
   'text',
   'metric',
   'target',
@@ -40,7 +40,7 @@ const GOAL_COLUMNS: readonly Column[] = [
   'title',
   'currency',
 ]
-const ITEM_COLUMNS: readonly Column[] = [
+const ITEM_COLUMNS: readonly ExportColumn[] = [
   'deadline',
   'text',
   'time',
@@ -52,10 +52,10 @@ const ITEM_COLUMNS: readonly Column[] = [
   'currency',
 ]
 
-const COST_COLUMNS: readonly Column[] = ['text', 'amount', 'currency', 'notes']
+const COST_COLUMNS: readonly ExportColumn[] = ['text', 'amount', 'currency', 'notes']
 
 /** The width in characters beyond which a column's text wraps. */
-const MAX_WIDTHS: Partial<Record<Column, number>> = { text: 38, title: 28, notes: 20 }
+const MAX_WIDTHS: Partial<Record<ExportColumn, number>> = { text: 38, title: 28, notes: 20 }
 const MAX_WIDTH = 14
 /** In points. */
 const LINE_HEIGHT = 15
@@ -103,7 +103,7 @@ export async function writeXlsx(
   const budget = totalBudget(plan)
   // The last notes are those of the sums without a row.
   const unnamed = Math.max(0, uncountedSums(plan).length - PRINTED_SUMS)
-  const totalLines = budgetLines(budget, lang).slice(0, 1 + budget.notes.length - unnamed)
+  const totalLines = budgetSummaryLines(budget, lang).slice(0, 1 + budget.notes.length - unnamed)
   // An empty row keeps the notes out of sorting and filtering.
   const note = [
     [...totalLines, ...keptLines(plan)],
@@ -111,7 +111,7 @@ export async function writeXlsx(
   ].flatMap((lines) =>
     lines.length > 0 ? [[], ...lines.map((line) => [line.slice(0, MAX_CELL_LENGTH)])] : [],
   )
-  const sheet = (name: string, columns: readonly Column[], rows: readonly SheetRow[]): Sheet<Blob> => {
+  const sheet = (name: string, columns: readonly ExportColumn[], rows: readonly SheetRow[]): Sheet<Blob> => {
     const widths = columns.map((column) =>
       columnWidth(
         [labels.columns, ...rows].map((row) => row[column]),
@@ -131,7 +131,7 @@ export async function writeXlsx(
       data: [asHeader(cellsOf(labels.columns)), ...rows.map(cellsOf), ...note],
     }
   }
-  const rowOf = (entry: Entry): SheetRow => {
+  const rowOf = (entry: BudgetEntry): SheetRow => {
     const row = 'task' in entry ? itemRow(entry, plan, budget.costs) : goalRow(entry, plan, budget.costs)
     return withNumericAmount(withWrittenDeadline(row, entry, lang), lang)
   }

@@ -1,13 +1,13 @@
 /** What a change does to the typed plan, for suggestions, conflicts and comparisons: "Summer fair, month: June → May". */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import type { Change } from '#shared/plan/compare/difference.ts'
+import type { BlockDifference } from '#shared/plan/compare/difference.ts'
 import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { startOfText } from '#shared/plan/compare/splitTokens.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'
 import { matchRows } from '#shared/reading/reader/matchRows.ts'
-import { splitClauses } from '../review/align.ts'
+import { splitAfterPunctuation } from '../review/align.ts'
 
 const NAME_LENGTH = 40
 
@@ -27,7 +27,7 @@ export type ChangedField =
 /** One field of a goal or item. A side is empty where it has no value. */
 export type FieldChange = { entry: string; field: ChangedField; before: string; after: string }
 
-export type Comparison = {
+export type FieldComparison = {
   lang: Plan['lang']
   /** The screen words a value like its chip, and a paper like its cell in the task table. */
   valuesOf: (entry: Entry) => Map<ChangedField, string>
@@ -40,7 +40,7 @@ const titleOf = (entry: Entry): string =>
 
 /** The first clause of its title, because later ones often hold the very figure that is in question. */
 export const entryName = (entry: Entry): string =>
-  startOfText((splitClauses(titleOf(entry))[0] ?? '').replace(/[，。；,.;\s]+$/u, ''), NAME_LENGTH)
+  startOfText((splitAfterPunctuation(titleOf(entry))[0] ?? '').replace(/[，。；,.;\s]+$/u, ''), NAME_LENGTH)
 
 /** Most entries are unchanged, and wording their values would be slow. */
 const isUntouched = ({ before, after }: Pair): boolean =>
@@ -49,7 +49,7 @@ const isUntouched = ({ before, after }: Pair): boolean =>
     after !== null &&
     JSON.stringify({ ...before, start: 0 }) === JSON.stringify({ ...after, start: 0 }))
 
-function changesOf(pair: Pair, { valuesOf }: Comparison): FieldChange[] {
+function changesOf(pair: Pair, { valuesOf }: FieldComparison): FieldChange[] {
   const subject = pair.before ?? pair.after
   if (subject === null) return []
   const valuesIn = (entry: Entry | null): Map<ChangedField, string> => (entry ? valuesOf(entry) : new Map())
@@ -65,7 +65,11 @@ function changesOf(pair: Pair, { valuesOf }: Comparison): FieldChange[] {
 }
 
 /** Returns a lookup of a block's entries, each paired with its earlier version. */
-function pairEntries(before: Entry[], after: Entry[], lang: Plan['lang']): (change: Change) => Pair[] {
+function pairEntries(
+  before: Entry[],
+  after: Entry[],
+  lang: Plan['lang'],
+): (change: BlockDifference) => Pair[] {
   const [old, now] = [before, after].map((entries) => Map.groupBy(entries, ({ block }) => block))
   const rowOf = (entry: Entry) => ({ entry, cells: cellsOf(entry, lang) })
   return (change) => {
@@ -87,8 +91,8 @@ function pairEntries(before: Entry[], after: Entry[], lang: Plan['lang']): (chan
 export function compareFields(
   before: Plan,
   after: Plan,
-  comparison: Comparison,
-): (change: Change) => FieldChange[] {
+  comparison: FieldComparison,
+): (change: BlockDifference) => FieldChange[] {
   const { lang, withNew = false } = comparison
   const headingMonths = ({ months = [] }: Block): string => formatMonths(months, null, lang)
   const goalsOf = pairEntries(before.goals, after.goals, lang)

@@ -1,16 +1,19 @@
 import type * as Y from 'yjs'
 import type { Thread } from '#shared/record/threads.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
-import { withText } from '#shared/text/merge/applying/withText.ts'
+import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 import type { Node } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
-import type { Comparison } from './compareFields.ts'
-import { readVersions, type Versions } from './readVersions.ts'
+import type { FieldComparison } from './compareFields.ts'
+import { fieldChangesOfPatch, type PatchVersions } from './fieldChangesOfPatch.ts'
 
-export type Suggested = Pick<Thread, 'anchor' | 'suggestion' | 'base' | 'patch'>
+export type SuggestionOfThread = Pick<Thread, 'anchor' | 'suggestion' | 'base' | 'patch'>
 
 /** A wording's paragraph without and with it. One that was stored without its base is looked for in today's text. */
-export function versionsOf(doc: Y.Doc, { anchor, suggestion, base, patch }: Suggested): Versions | undefined {
+export function patchVersionsOf(
+  doc: Y.Doc,
+  { anchor, suggestion, base, patch }: SuggestionOfThread,
+): PatchVersions | undefined {
   if (anchor === null || suggestion === undefined) return patch
   const [old, now] = [anchor.before + anchor.quote + anchor.after, anchor.before + suggestion + anchor.after]
   const leaves = base
@@ -20,7 +23,7 @@ export function versionsOf(doc: Y.Doc, { anchor, suggestion, base, patch }: Sugg
     const leaf = leaves.find(({ text }) => text.includes(words))
     if (leaf === undefined) continue
     const version = (own: string): Node[] => [
-      withText(
+      nodeWithText(
         leaf.node,
         leaf.text.replace(words, () => own),
       ),
@@ -33,9 +36,9 @@ export function versionsOf(doc: Y.Doc, { anchor, suggestion, base, patch }: Sugg
 /** The entry that a suggestion is about, and the fields that it changes. */
 export function suggestedFields(
   doc: Y.Doc,
-  suggested: Suggested,
-  comparison: Comparison,
-): ReturnType<typeof readVersions> {
-  const versions = versionsOf(doc, suggested)
-  return versions ? readVersions(doc, versions, comparison) : { entry: '', fields: [] }
+  suggested: SuggestionOfThread,
+  comparison: FieldComparison,
+): ReturnType<typeof fieldChangesOfPatch> {
+  const versions = patchVersionsOf(doc, suggested)
+  return versions ? fieldChangesOfPatch(doc, versions, comparison) : { entry: '', fields: [] }
 }

@@ -12,7 +12,7 @@ import {
 import type { Question } from '#shared/questions/question.ts'
 import {
   FAMILIES,
-  type Place,
+  type ProofPlace,
   type ProofFinding,
   type ProofKind,
 } from '#shared/reading/proofreading/finding.ts'
@@ -39,13 +39,13 @@ export type TextReview = {
   /** The rows of the task table that have no owner. */
   unowned: readonly TaskRow[]
   /** The warnings of a polished version that nobody has settled, each with a block to go to. */
-  unsettled: readonly Pick<Place, 'block' | 'text'>[]
-  clutter: readonly Place[]
+  unsettled: readonly Pick<ProofPlace, 'block' | 'text'>[]
+  clutter: readonly ProofPlace[]
   /** Line breaks inside sentences. */
   splits: ProofFinding | undefined
   /** Placeholders and masked years. */
-  blanks: readonly Pick<Place, 'block' | 'text'>[]
-  signingDate: Required<Place> | null
+  blanks: readonly Pick<ProofPlace, 'block' | 'text'>[]
+  signingDate: Required<ProofPlace> | null
   /** The plan's last month, if the meeting is later. */
   endedIn: string | null
   /** Sentences that state another value than their entry has. */
@@ -98,13 +98,14 @@ export function reviewText(doc: Y.Doc, meetingDate: string, members: readonly st
   const places = placesToCheck({ plan, blocks, front }, [...contradictions, ...checked], proofs, table)
   // The annex prints corrections, so there only a sentence can disagree with one.
   const findings = [...checked, ...(front.fields === 'annex' ? [] : unsaidCorrections(plan, blocks))]
-  const placesOf = (kind: string): Place[] => proofs.flatMap((one) => (one.kind === kind ? one.places : []))
+  const placesOf = (kind: string): ProofPlace[] =>
+    proofs.flatMap((one) => (one.kind === kind ? one.places : []))
   const signingDate = signingDateMismatch(plan, blocks, meetingDate)
   const maskedYears = findings.flatMap(({ kind, block, quote }) =>
     kind === 'masked-year' ? [{ block, text: maskedYearIn(quote)?.quote ?? quote }] : [],
   )
   const { to } = plan.period
-  const isElsewhere = ({ block }: Pick<Place, 'block'>): boolean => block !== signingDate?.block
+  const isElsewhere = ({ block }: Pick<ProofPlace, 'block'>): boolean => block !== signingDate?.block
   return {
     overspending: front.summary ? null : places.overspending,
     questions: places.questions,

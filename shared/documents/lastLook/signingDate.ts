@@ -2,7 +2,7 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import { narrow, printChinese } from '#shared/plan/numbering/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import type { Place } from '#shared/reading/proofreading/finding.ts'
+import type { ProofPlace } from '#shared/reading/proofreading/finding.ts'
 import { signedOnIn } from '#shared/reading/reader/frontMatter.ts'
 import { pattern } from '#shared/reading/reader/text.ts'
 import { MINGUO_OFFSET } from '#shared/reading/reader/values.ts'
@@ -44,7 +44,7 @@ function restyle(match: RegExpExecArray, { year, month, day }: Day, isMinguo: bo
   ].join('')
 }
 
-function rewrite({ id, text }: Block, date: Day): Required<Place> | null {
+function rewrite({ id, text }: Block, date: Day): Required<ProofPlace> | null {
   const match = DATE.exec(narrow(text))
   if (match !== null) {
     const old = text.slice(match.index, match.index + match[0].length)
@@ -69,7 +69,7 @@ export function signingDateMismatch(
   { signedOn }: Pick<Plan, 'signedOn'>,
   blocks: readonly Block[],
   meetingDate: string,
-): Required<Place> | null {
+): Required<ProofPlace> | null {
   const [year, month, day] = meetingDate.split('-').map(Number)
   if (!year || !month || !day || (signedOn !== null && meetingDate.startsWith(signedOn))) return null
   const signature = signatureLines(blocks)

@@ -1,8 +1,8 @@
 import type * as Y from 'yjs'
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { digestOf } from '#shared/plan/lib/hash.ts'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
-import type { Answer } from '#shared/record/consultation.ts'
+import type { ConsultationAnswer } from '#shared/record/consultation.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import { anchorResolver } from '#shared/text/anchorResolver.ts'
 import { isLineEdited, type ResolvedAnchor } from '#shared/text/anchors.ts'
@@ -27,7 +27,7 @@ export type UnchangedPassage = {
 export function unchangedPassages(
   doc: Y.Doc,
   threads: readonly Thread[],
-  answers: ReadonlyMap<EventId, Answer>,
+  answers: ReadonlyMap<EventId, ConsultationAnswer>,
 ): UnchangedPassage[] {
   const source = passagesOfDoc(doc)
   const placeOf = anchorResolver(doc, source)
@@ -36,7 +36,7 @@ export function unchangedPassages(
     if (place.kind === 'range') return !place.changed && !isLineEdited(source, place, anchor)
     const month = place.kind === 'month' && monthWith(doc, place.block)
     const section = month ? monthText(month) : sectionText((blocks ??= blocksOfDoc(doc).blocks), place.block)
-    return digestOf(section) === anchor.digest
+    return shortHashOf(section) === anchor.digest
   }
   return threads.flatMap(({ id, anchor, text, suggestion, patch }): UnchangedPassage[] => {
     const decision = answers.get(id)?.decision ?? 'rejected'

@@ -2,7 +2,7 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import type { Finding } from '#shared/plan/check/check.ts'
 import { narrow } from '#shared/plan/numbering/numerals.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { isPending } from '#shared/reading/reader/entries.ts'
+import { saysPending } from '#shared/reading/reader/entries.ts'
 import { deadlineOf, figuresIn, monthPhrases, thirdIn } from '#shared/reading/reader/values.ts'
 import { toSimplified } from '#shared/reading/reader/text.ts'
 
@@ -18,7 +18,7 @@ function isSaid(reading: Goal | MonthlyItem, field: string, block: Block): boole
     if (field === 'part')
       return part === null || thirdIn(text) === part || dates.some((date) => date.part === part)
     if (field === 'recurrence') return text.includes(toSimplified(recurrence?.text ?? ''))
-    return field !== 'pending' || pending === isPending(text)
+    return field !== 'pending' || pending === saysPending(text)
   }
   const { value, valueMax, deadline } = reading
   if (field === 'deadline' && deadline !== null)

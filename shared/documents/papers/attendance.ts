@@ -1,5 +1,5 @@
 /** 签到表. */
-import type { Table } from '#shared/reading/render/tree.ts'
+import type { RenderedTable } from '#shared/reading/render/tree.ts'
 import { cell, field, flush, grid, label, type Paper, POINTS, title } from './blocks.ts'
 import type { Facts } from './facts.ts'
 import { inLanguages, SHORT_BLANK } from './words.ts'
@@ -14,7 +14,7 @@ const WORDS = inLanguages({
 const SINGLE_COLUMN_ROWS = 12
 const ROW_HEIGHT = 9
 
-function sheet({ lang }: Facts, names: readonly string[], length: number, isDouble: boolean): Table {
+function sheet({ lang }: Facts, names: readonly string[], length: number, isDouble: boolean): RenderedTable {
   const { columns, notes } = WORDS[lang]
   const person = (index: number) =>
     [index < length ? String(index + 1) : '', names[index] ?? '', ''].map((text) => cell(text))

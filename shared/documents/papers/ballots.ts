@@ -4,7 +4,7 @@ import { laidOut } from '#shared/reading/render/layout.ts'
 import type { RenderedBlock } from '#shared/reading/render/tree.ts'
 import { cell, flush, grid, label, type Paper, POINTS } from './blocks.ts'
 import type { Facts } from './facts.ts'
-import { BLANK, inLanguages } from './words.ts'
+import { PEN_BLANK, inLanguages } from './words.ts'
 
 const BALLOTS_PER_SHEET = 4
 /** In millimetres. */
@@ -40,7 +40,7 @@ function slip(facts: Facts): RenderedBlock[] {
   const choices = Object.values(words.choices)
   const isSigned = meeting.method === 'named'
   const heading = { ...paragraph('', 'center'), runs: [{ text: own.title, bold: true as const }] }
-  const signature = isSigned ? `　　${own.voter}${words.colon}${BLANK}${BLANK}` : ''
+  const signature = isSigned ? `　　${own.voter}${words.colon}${PEN_BLANK}${PEN_BLANK}` : ''
   return [
     paragraph(facts.name, 'center'),
     laidOut(heading, { points: 16, after: 0.1 }),

@@ -1,11 +1,11 @@
 /** The parts that papers are built from. */
 import type { FileContents } from '#shared/plan/files/file.ts'
 import { heading, paragraph, signature } from '#shared/reading/render/build.ts'
-import { laidOut, type Layout } from '#shared/reading/render/layout.ts'
-import type { RenderedBlock, Table, TableCell, TextBlock } from '#shared/reading/render/tree.ts'
+import { laidOut, type PrintLayout } from '#shared/reading/render/layout.ts'
+import type { RenderedBlock, RenderedTable, TableCell, TextBlock } from '#shared/reading/render/tree.ts'
 import type { Facts } from './facts.ts'
 import { breakTitle } from './title.ts'
-import { BLANK } from './words.ts'
+import { PEN_BLANK } from './words.ts'
 
 /** A paper's content and page setup. */
 export type Paper = {
@@ -33,11 +33,11 @@ export const prose = (...texts: (string | false)[]): TextBlock[] =>
       paragraph(text, text.includes('____') ? 'left' : null),
     )
 
-export const flush = (text: string, layout: Layout = {}): TextBlock =>
+export const flush = (text: string, layout: PrintLayout = {}): TextBlock =>
   laidOut(paragraph(text, 'left'), { flush: true, ...layout })
 
 export const field = ({ words }: Facts, label: string, value: string): string =>
-  label + words.colon + (value || BLANK + BLANK)
+  label + words.colon + (value || PEN_BLANK + PEN_BLANK)
 
 export const numbered = ({ words }: Facts, texts: readonly string[]): TextBlock[] =>
   texts.map((text, index) => ({ ...paragraph(text), number: words.item(index) }))
@@ -56,20 +56,20 @@ export const closeSet = (blocks: readonly RenderedBlock[]): RenderedBlock[] =>
 /** 落款, with room above it for a stamp. */
 export const signed = (issuer: string, date: string): TextBlock[] => [signature(issuer), signature(date)]
 
-export type Cell = { blocks: RenderedBlock[]; header?: boolean; span?: number }
+export type PaperCell = { blocks: RenderedBlock[]; header?: boolean; span?: number }
 
-export const label = (text: string): Cell => ({ blocks: [paragraph(text, 'center')], header: true })
+export const label = (text: string): PaperCell => ({ blocks: [paragraph(text, 'center')], header: true })
 
-export const cell = (text: string, align: 'left' | 'center' = 'center', span = 1): Cell => ({
+export const cell = (text: string, align: 'left' | 'center' = 'center', span = 1): PaperCell => ({
   blocks: text.split('\n').map((line) => paragraph(line, align)),
   span,
 })
 
 export function grid(
-  rows: readonly (readonly Cell[])[],
-  layout: Layout & Required<Pick<Layout, 'widths'>>,
-): Table {
-  const place = (cells: readonly Cell[]): TableCell[] => {
+  rows: readonly (readonly PaperCell[])[],
+  layout: PrintLayout & Required<Pick<PrintLayout, 'widths'>>,
+): RenderedTable {
+  const place = (cells: readonly PaperCell[]): TableCell[] => {
     let next = 0
     return cells.map(({ blocks, header = false, span = 1 }) => {
       const column = next
@@ -77,7 +77,7 @@ export function grid(
       return { id: null, header, column, rowSpan: 1, columnSpan: span, blocks }
     })
   }
-  return laidOut<Table>(
+  return laidOut<RenderedTable>(
     { type: 'table', columns: layout.widths.length, rows: rows.map(place) },
     { slimEnd: true, ...layout },
   )

@@ -1,13 +1,13 @@
 /** 修订对照表: an amendment against the plan that it replaces. */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import type { Change } from '#shared/plan/compare/difference.ts'
+import type { BlockDifference } from '#shared/plan/compare/difference.ts'
 import { imageLabel } from '#shared/plan/blocks/image.ts'
-import type { Piece } from '#shared/plan/compare/wordDifference.ts'
+import type { DiffPiece } from '#shared/plan/compare/wordDifference.ts'
 import { asTyped } from '#shared/reading/render/annex.ts'
 import { heading, paragraph } from '#shared/reading/render/build.ts'
-import type { Run, TextBlock } from '#shared/reading/render/tree.ts'
+import type { RenderedRun, TextBlock } from '#shared/reading/render/tree.ts'
 import { runsText, walk } from '#shared/reading/render/walk.ts'
-import { redline, type Version } from '#shared/record/adoption/redline.ts'
+import { redline, type RedlineVersion } from '#shared/record/adoption/redline.ts'
 import { cell, flush, grid, label, type Paper, POINTS } from './blocks.ts'
 import type { Facts } from './facts.ts'
 import { breakTitle } from './title.ts'
@@ -49,7 +49,7 @@ const withoutColon = (heading: string): string => heading.replace(/[:：]$/u, ''
 
 const textOf = ({ text, images }: Block): string => (images?.[0] ? imageLabel(images[0].alt) : text)
 
-function piecesOf(change: Exclude<Change, { kind: 'same' }>): Piece[] {
+function piecesOf(change: Exclude<BlockDifference, { kind: 'same' }>): DiffPiece[] {
   if (change.kind === 'added') return [{ kind: 'added', text: textOf(change.after) }]
   if (change.kind === 'removed') return [{ kind: 'removed', text: textOf(change.before) }]
   return change.after.images ? [{ kind: 'same', text: textOf(change.after) }] : change.pieces
@@ -57,14 +57,18 @@ function piecesOf(change: Exclude<Change, { kind: 'same' }>): Piece[] {
 
 const MARKS = { same: {}, added: { bold: true, underline: true }, removed: { strike: true } } as const
 
-function side(pieces: readonly Piece[], omitted: Piece['kind'], note: string): { blocks: TextBlock[] } {
-  const runs: Run[] = pieces
+function side(
+  pieces: readonly DiffPiece[],
+  omitted: DiffPiece['kind'],
+  note: string,
+): { blocks: TextBlock[] } {
+  const runs: RenderedRun[] = pieces
     .filter(({ kind }) => kind !== omitted)
     .map(({ kind, text }) => ({ text, ...MARKS[kind] }))
   return { blocks: [{ ...paragraph('', 'left'), runs, note }] }
 }
 
-const textBlocks = (version: Version): Map<string | null, TextBlock> =>
+const textBlocks = (version: RedlineVersion): Map<string | null, TextBlock> =>
   new Map(
     [...walk(asTyped(version).blocks)].flatMap((block) =>
       'runs' in block && block.id ? [[block.id, block]] : [],
@@ -74,7 +78,7 @@ const textBlocks = (version: Version): Map<string | null, TextBlock> =>
 const wording = (block: TextBlock | undefined): string | undefined =>
   block && runsText(block.runs) + block.note
 
-export function comparison(facts: Facts, original: Version, amended: Version): Paper {
+export function comparison(facts: Facts, original: RedlineVersion, amended: RedlineVersion): Paper {
   const own = WORDS[facts.lang]
   const [before, after] = [textBlocks(original), textBlocks(amended)]
   const note = (kind: keyof typeof own.notes): string => facts.words.aside(own.notes[kind])

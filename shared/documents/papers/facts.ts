@@ -3,7 +3,7 @@ import { parseDate } from '#shared/plan/calendar/spans.ts'
 import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { employerOf, meetingName, signatoryOf } from '#shared/record/adoption/bodies.ts'
-import { codeOf } from '#shared/record/adoption/code.ts'
+import { checkCodeOf } from '#shared/record/adoption/code.ts'
 import type { Reopening } from '#shared/record/adoption/corrections.ts'
 import { explainMajority, explainQuorum, explainUncounted } from '#shared/record/adoption/explain.ts'
 import { correctionLines } from '#shared/record/adoption/explainCorrections.ts'
@@ -11,8 +11,8 @@ import { countOf } from '#shared/record/adoption/rounds.ts'
 import { hasOnlyShares } from '#shared/record/adoption/rule.ts'
 import { type Meeting } from '#shared/record/meeting.ts'
 import { codeLine } from '../export/adoption.ts'
-import type { Report } from '../export/discussion.ts'
-import { BLANK, type Figures, SHORT_BLANK, WORDS } from './words.ts'
+import type { ConsultationReport } from '../export/discussion.ts'
+import { PEN_BLANK, type VoteFigures, SHORT_BLANK, PAPER_WORDS } from './words.ts'
 
 /** What the papers of one meeting are written from. */
 export type PaperSource = Pick<RenderedDocument, 'lang' | 'title'> & {
@@ -25,7 +25,7 @@ export type PaperSource = Pick<RenderedDocument, 'lang' | 'title'> & {
   fingerprint: string
   isAmendment: boolean
   /** Null if there was no consultation and no comment. */
-  report: Report | null
+  report: ConsultationReport | null
   /** Comments can also come without a consultation. */
   isConsulted?: boolean
   reopenings?: readonly Reopening[]
@@ -33,7 +33,7 @@ export type PaperSource = Pick<RenderedDocument, 'lang' | 'title'> & {
 
 /** The same as it is printed, with a blank for each unknown. */
 export type Facts = PaperSource & {
-  words: (typeof WORDS)['en']
+  words: (typeof PAPER_WORDS)['en']
   /** The plan's title in quotation marks, as adopted and as put to the meeting. */
   plan: string
   draft: string
@@ -49,7 +49,7 @@ export type Facts = PaperSource & {
   rule: string
   /** The rule again, for the papers besides the minutes, if it is the committee's own and not one of shares. */
   ownRule: string | false
-  figures: Figures
+  figures: VoteFigures
   codeLine: string
   /** What was first recorded of the meeting, and why it was changed. */
   corrections: string[]
@@ -69,7 +69,7 @@ function fullName({ meeting, committee, lang }: PaperSource): string {
   return (isCongress || namesUnion ? employer : committee.replace(/委[员員][会會]$/u, '')) + name
 }
 
-function figuresOf({ meeting: { round, eligible, rule, voters }, roll }: PaperSource): Figures {
+function figuresOf({ meeting: { round, eligible, rule, voters }, roll }: PaperSource): VoteFigures {
   if (round?.end?.date) return countOf(round)
   const blank = SHORT_BLANK
   // The number of accounts says nothing of the size of the body.
@@ -85,12 +85,12 @@ function figuresOf({ meeting: { round, eligible, rule, voters }, roll }: PaperSo
 }
 
 function methodOf({ meeting: { method, rule }, lang }: PaperSource): string | null {
-  if (method === 'named') return WORDS[lang].methods.named
-  return method !== null && rule.secret ? WORDS[lang].methods.secret : null
+  if (method === 'named') return PAPER_WORDS[lang].methods.named
+  return method !== null && rule.secret ? PAPER_WORDS[lang].methods.secret : null
 }
 
 function ruleOf({ meeting: { rule, body }, lang }: PaperSource): string {
-  const words = WORDS[lang]
+  const words = PAPER_WORDS[lang]
   const { people } = rule.attendance
   const quorum =
     people === undefined
@@ -99,10 +99,10 @@ function ruleOf({ meeting: { rule, body }, lang }: PaperSource): string {
   return words.rule(quorum, explainMajority(rule, lang)) + explainUncounted(rule, lang)
 }
 
-export function factsOf(source: PaperSource): Facts {
+export function paperFactsOf(source: PaperSource): Facts {
   const { lang, locale, meeting, committee, isAmendment } = source
-  const words = WORDS[lang]
-  const title = source.title?.replace(/\s*[（(](?:(?:修[订訂])?草案|draft)[）)]$/iu, '') ?? BLANK
+  const words = PAPER_WORDS[lang]
+  const title = source.title?.replace(/\s*[（(](?:(?:修[订訂])?草案|draft)[）)]$/iu, '') ?? PEN_BLANK
   const name = fullName(source)
   const rule = ruleOf(source)
   const date = meeting.date ? formatDate(meeting.date, lang, locale) : words.blankDate
@@ -121,7 +121,7 @@ export function factsOf(source: PaperSource): Facts {
     rule,
     ownRule: !hasOnlyShares(meeting.rule) && rule,
     figures: figuresOf(source),
-    codeLine: codeLine(codeOf(source.fingerprint), lang),
+    codeLine: codeLine(checkCodeOf(source.fingerprint), lang),
     corrections: correctionLines(meeting.round ?? {}, lang, locale),
   }
 }

@@ -1,9 +1,9 @@
 /** 会议记录. Before the vote it is a form to complete by pen. */
 import { laidOut } from '#shared/reading/render/layout.ts'
-import type { RenderedBlock, Table, TextBlock } from '#shared/reading/render/tree.ts'
+import type { RenderedBlock, RenderedTable, TextBlock } from '#shared/reading/render/tree.ts'
 import { VoteChoice } from '#shared/record/adoption/events.ts'
 import { CORRECTION_WORDS, reopeningLine } from '#shared/record/adoption/explainCorrections.ts'
-import { resultOf } from '#shared/record/adoption/rounds.ts'
+import { roundResult } from '#shared/record/adoption/rounds.ts'
 import { hasNamedVotes } from '#shared/record/meeting.ts'
 import { wasOnline } from '#shared/record/meeting.ts'
 import { closingNotes } from '../export/adoption.ts'
@@ -23,7 +23,7 @@ import {
 } from './blocks.ts'
 import type { Facts } from './facts.ts'
 import { MINUTES_WORDS, type MinutesWords, ONLINE_WORDS } from './minutesWords.ts'
-import { BLANK } from './words.ts'
+import { PEN_BLANK } from './words.ts'
 
 const RULED_LINE = '_'.repeat(50)
 const SIGNATURE_LINE = '_'.repeat(10)
@@ -81,7 +81,7 @@ function presence(facts: Facts): { present: string; absent: string } {
 
 const wide = (name: string, text: string) => [label(name), cell(text, 'left', 3)]
 
-function details(facts: Facts): Table {
+function details(facts: Facts): RenderedTable {
   const { words, meeting } = facts
   const own = wordsFor(facts)
   const { present, absent } = presence(facts)
@@ -150,9 +150,9 @@ function vote(facts: Facts): TextBlock[] {
 function decision(facts: Facts): string {
   const { round } = facts.meeting
   const { outcomes } = wordsFor(facts)
-  if (!round || round.status === 'open') return BLANK.repeat(5)
+  if (!round || round.status === 'open') return PEN_BLANK.repeat(5)
   if (round.status !== 'void') return outcomes[round.status](facts)
-  return `${CORRECTION_WORDS[facts.lang].voided}\n${outcomes[resultOf(round).outcome](facts)}`
+  return `${CORRECTION_WORDS[facts.lang].voided}\n${outcomes[roundResult(round).outcome](facts)}`
 }
 
 export function minutes(facts: Facts): Paper {

@@ -1,4 +1,4 @@
-import type { ReportEntry } from '../export/discussion.ts'
+import type { ConsultationReportEntry } from '../export/discussion.ts'
 import type { Facts } from './facts.ts'
 import { inLanguages } from './words.ts'
 
@@ -41,7 +41,7 @@ export const MINUTES_WORDS = inLanguages({
     agenda: ({ draft }: Facts) => `审议${draft}。`,
     discussion: '讨论情况',
     consulted: '草案在表决前征求了意见，',
-    entry: ({ quote, text, author, outcome, reason }: ReportEntry) =>
+    entry: ({ quote, text, author, outcome, reason }: ConsultationReportEntry) =>
       `${author || '有人'}${quote && `就“${opening(quote)}”`}提出：${sentences(text, '。')}处理情况：${outcome}。${sentences(reason, '。')}`,
     remarks: '会上发言：',
     vote: '表决情况',

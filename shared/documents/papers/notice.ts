@@ -6,7 +6,7 @@ import { theMeeting } from '#shared/record/adoption/bodies.ts'
 import { wasAdopted } from '#shared/record/adoption/rounds.ts'
 import { closeSet, field, flush, keptWithNext, numbered, type Paper, prose, signed, title } from './blocks.ts'
 import type { Facts } from './facts.ts'
-import { BLANK, inLanguages } from './words.ts'
+import { PEN_BLANK, inLanguages } from './words.ts'
 
 const WORDS = inLanguages({
   'zh-Hans': {
@@ -89,8 +89,8 @@ export function notice(facts: Facts, today: string): Paper {
     flush(own.greeting(facts.voters)),
     ...prose(
       own.opening(name),
-      point(0, headings.time, facts.time + (meeting.time || !isAhead ? '' : BLANK)),
-      point(1, headings.place, meeting.place || BLANK.repeat(2)),
+      point(0, headings.time, facts.time + (meeting.time || !isAhead ? '' : PEN_BLANK)),
+      point(1, headings.place, meeting.place || PEN_BLANK.repeat(2)),
       point(2, headings.people, own.people(facts)),
       facts.ownRule,
       observers !== '' && field(facts, words.observers, observers),

@@ -67,7 +67,7 @@ export const PUBLIC_NOTICE_WORDS = inLanguages({
 })
 
 /** The first and last day of the period, in the time zone of the chair who published it. */
-export function periodOf(
+export function noticePeriodOf(
   { at, closesAt, utcOffset }: Publication,
   { lang, locale }: Facts,
 ): [string, string] {
@@ -77,7 +77,7 @@ export function periodOf(
 
 export function publicNotice(facts: Facts, page: Publication, url: string): Paper {
   const own = PUBLIC_NOTICE_WORDS[facts.lang]
-  const [from, until] = periodOf(page, facts)
+  const [from, until] = noticePeriodOf(page, facts)
   const { image, files } = qrImage(url, own.scan)
   const captions = isOfficeLink(url) ? [own.scan, OFFICE_ONLY[facts.lang]] : [own.scan]
   return {

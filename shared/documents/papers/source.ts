@@ -2,7 +2,7 @@ import type * as Y from 'yjs'
 import type { EventId } from '#shared/plan/ids.ts'
 import { paperLang } from '#shared/plan/blocks/lang.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
-import { type Candidate, rollOf } from '#shared/record/adoption/bodies.ts'
+import { type PossibleVoter, rollOf } from '#shared/record/adoption/bodies.ts'
 import { type FormerName, nameDuring } from '#shared/record/adoption/formerNames.ts'
 import { freeze } from '#shared/record/adoption/freeze.ts'
 import { currentRound, type Round } from '#shared/record/adoption/rounds.ts'
@@ -10,19 +10,19 @@ import { wasConsulted } from '#shared/record/consultation.ts'
 import { isOpinion } from '#shared/record/threadOutcomes.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { type Meeting, meetingOf } from '#shared/record/meeting.ts'
-import { buildReport, type Discussion, type Report } from '../export/discussion.ts'
+import { buildReport, type Discussion, type ConsultationReport } from '../export/discussion.ts'
 import type { PaperSource } from './facts.ts'
 import type { MaterialsState } from './materials.ts'
 
 /** A plan and its record, as the browser or the server has them. */
-export type PlanRecord = {
+export type PlanWithRecord = {
   doc: Y.Doc
   discussion: Discussion
   state: MaterialsState
   committee: string
   formerNames?: readonly FormerName[] | undefined
   /** Empty if they could not be fetched. */
-  members: readonly (Candidate & { name: string })[]
+  members: readonly (PossibleVoter & { name: string })[]
   isAmendment: boolean
   /** The titles that earlier rounds voted on. Null for a text that had none, or that is lost. */
   pastTitles?: ReadonlyMap<EventId, string | null>
@@ -42,7 +42,7 @@ function pastMeeting(state: MaterialsState, past: Round): Meeting {
 }
 
 /** The round's roster. Until the meeting is over, the body's people will do, unless they are too many. */
-function rollNames(meeting: Meeting, members: PlanRecord['members']): string[] {
+function rollNames(meeting: Meeting, members: PlanWithRecord['members']): string[] {
   const roster = meeting.round?.roster ?? []
   const people = roster.length > 0 || meeting.round?.end ? roster : rollOf(meeting, members)
   return people.length <= (meeting.eligible ?? Infinity) ? people.map(({ name }) => name) : []
@@ -55,7 +55,7 @@ function isConsulted({ consultation }: MaterialsState, past?: Round): boolean {
 }
 
 /** An earlier meeting knew only the comments made before it, all settled, and the answers of that time. */
-function discussionAt({ discussion, state: { consultation } }: PlanRecord, past?: Round): Discussion {
+function discussionAt({ discussion, state: { consultation } }: PlanWithRecord, past?: Round): Discussion {
   const opinions = discussion.threads.filter(isOpinion)
   if (past?.at == null) return { ...discussion, threads: opinions }
   const frozenAt = past.at
@@ -66,16 +66,20 @@ function discussionAt({ discussion, state: { consultation } }: PlanRecord, past?
   return { ...discussion, threads, consultation: { ...consultation, answers } }
 }
 
-function reportOf(record: PlanRecord, document: RenderedDocument, past?: Round): Report | null {
+function reportOf(
+  record: PlanWithRecord,
+  document: RenderedDocument,
+  past?: Round,
+): ConsultationReport | null {
   const { doc, state, locale } = record
   const discussion = discussionAt(record, past)
-  const report = (): Report => buildReport(doc, document, discussion, locale)
+  const report = (): ConsultationReport => buildReport(doc, document, discussion, locale)
   if (isConsulted(state, past)) return report()
   return discussion.threads.length > 0 ? { ...report(), title: REPORT_WORDS[document.lang].plainTitle } : null
 }
 
 /** The source of the current meeting's papers, or of those of a `past` round. */
-export function paperSource(record: PlanRecord, document: RenderedDocument, past?: Round): PaperSource {
+export function paperSource(record: PlanWithRecord, document: RenderedDocument, past?: Round): PaperSource {
   const { state, committee, isAmendment } = record
   const meeting = past ? pastMeeting(state, past) : meetingOf(state)
   const lang = paperLang(document.lang, committee)

@@ -1,14 +1,14 @@
 /** Wording that several papers use. Papers are written in the plan's language. */
 import type { Plan } from '#shared/plan/plan.ts'
 import type { MeetingBody } from '#shared/record/adoption/events.ts'
-import type { Count } from '#shared/record/adoption/rule.ts'
+import type { VoteCount } from '#shared/record/adoption/rule.ts'
 
 /** A gap to fill in by pen. */
-export const BLANK = '________'
+export const PEN_BLANK = '________'
 export const SHORT_BLANK = '____'
 
 type Figure = number | string
-export type Figures = Record<keyof Count, Figure>
+export type VoteFigures = Record<keyof VoteCount, Figure>
 
 export const inLanguages = <Words>(words: {
   'zh-Hans': Words
@@ -38,7 +38,7 @@ const chinese = {
   item: (index: number) => `${index + 1}.`,
 }
 
-export const WORDS = inLanguages({
+export const PAPER_WORDS = inLanguages({
   'zh-Hans': {
     ...chinese,
     draft: '草案',
@@ -53,9 +53,9 @@ export const WORDS = inLanguages({
     people: (count: Figure, _voters: string) => `达到${count}人`,
     rule: (quorum: string | null, majority: string) =>
       `表决办法：${quorum ? `出席人数${quorum}，` : ''}同意票${majority}为通过。`,
-    headcount: ({ eligible, present }: Figures, voters: string) =>
+    headcount: ({ eligible, present }: VoteFigures, voters: string) =>
       `应到${voters}${eligible}人，实到${present}人`,
-    votes: ({ yes, no, abstain, invalid }: Figures) =>
+    votes: ({ yes, no, abstain, invalid }: VoteFigures) =>
       `同意${yes}票，反对${no}票，弃权${abstain}票${invalid === 0 ? '' : `，无效${invalid}票`}`,
   },
   'zh-Hant': {
@@ -78,7 +78,7 @@ export const WORDS = inLanguages({
   en: {
     colon: ': ',
     separator: ', ',
-    blankDate: BLANK + BLANK,
+    blankDate: PEN_BLANK + PEN_BLANK,
     quote: (title) => `“${title}”`,
     aside: (text) => ` (${text})`,
     weekday: (day) => `${['Mon', 'Tues', 'Wednes', 'Thurs', 'Fri', 'Satur', 'Sun'][day]}day`,

@@ -4,10 +4,10 @@ import { encodeUtf8 } from 'lib0/string'
 import { paperLang } from '#shared/plan/blocks/lang.ts'
 import { usualBody } from '#shared/record/adoption/bodies.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
-import type { Version } from '#shared/record/adoption/redline.ts'
+import type { RedlineVersion } from '#shared/record/adoption/redline.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
 import { withBody } from '#shared/record/meeting.ts'
-import { writeReport } from '../export/consultationReport.ts'
+import { writeConsultationReport } from '../export/consultationReport.ts'
 import { writeDocx } from '../export/docx/writeDocx.ts'
 import { type ExportedFile, exportPlan, type ExportSource } from '../export/exportPlan.ts'
 import { BUNDLE_MEDIA_TYPE, exportFileName, MEDIA_TYPES, ZIP_MEDIA_TYPE } from '../export/formats.ts'
@@ -15,7 +15,7 @@ import { attendance } from './attendance.ts'
 import { ballots } from './ballots.ts'
 import type { Paper } from './blocks.ts'
 import { comparison } from './comparison.ts'
-import { type Facts, factsOf } from './facts.ts'
+import { type Facts, paperFactsOf } from './facts.ts'
 import { hasTasks } from './hasTasks.ts'
 import { type Material, MATERIAL_NAMES, materialName, type MaterialsRequest } from './materials.ts'
 import { minutes } from './minutes.ts'
@@ -23,18 +23,18 @@ import { notice } from './notice.ts'
 import { publicNotice } from './publicNotice.ts'
 import { withAuthor } from './report.ts'
 import { resolution } from './resolution.ts'
-import { paperSource, type PlanRecord } from './source.ts'
+import { paperSource, type PlanWithRecord } from './source.ts'
 
 /** What only the server has. A file that lacks its part is left out. */
 export type ServerParts = {
-  original?: Version | undefined
+  original?: RedlineVersion | undefined
   publicUrl?: string | undefined
   bundle?: string | undefined
   /** The budgets that the plan's year keeps could not be loaded. */
   lacksBudgets?: boolean
 }
 
-export type MaterialsSource = ExportSource & PlanRecord & ServerParts
+export type MaterialsSource = ExportSource & PlanWithRecord & ServerParts
 
 type Written = Omit<ExportedFile, 'losses'> & { losses?: ExportedFile['losses'] }
 /** `short` names the file inside the zip, whose own name has the plan's title. */
@@ -48,8 +48,8 @@ const PAPERS = { notice, attendance, ballots, minutes, resolution }
 export function paperOf(
   { kind, past }: Material,
   facts: Facts,
-  source: PlanRecord & ServerParts,
-  text: Version,
+  source: PlanWithRecord & ServerParts,
+  text: RedlineVersion,
   today: string,
 ): Paper | undefined {
   const { original, publicUrl, state } = source
@@ -77,7 +77,7 @@ export async function writeMaterials(
   // Read before the first await, so that every paper has the same text and code.
   const meetings = new Map<Round | undefined, Facts>()
   const factsFor = (past: Round | undefined): Facts => {
-    const facts = meetings.get(past) ?? factsOf(paperSource(record, document, past))
+    const facts = meetings.get(past) ?? paperFactsOf(paperSource(record, document, past))
     meetings.set(past, facts)
     return facts
   }
@@ -113,7 +113,7 @@ export async function writeMaterials(
         entry(
           format,
           MEDIA_TYPES[format],
-          await writeReport(withAuthor(facts.report, facts), { ...document, lang }, format, {
+          await writeConsultationReport(withAuthor(facts.report, facts), { ...document, lang }, format, {
             footer: facts.codeLine,
             locale,
           }),

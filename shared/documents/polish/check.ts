@@ -6,7 +6,7 @@ import { type Node, textOf } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { splitNumber } from '../review/newBlocks.ts'
-import { factsIn, type Found, hasHonour, isSameCount, states } from './facts.ts'
+import { factsIn, type LocatedFact, hasHonour, isSameCount, statesFact } from './facts.ts'
 import type { Sources } from './sources.ts'
 
 /** Clauses this alike tell of the same thing. */
@@ -28,19 +28,23 @@ function wordsOf(node: Node): string {
 export const textOfNodes = (nodes: readonly Node[]): string => nodes.map(wordsOf).join('\n')
 
 /** The facts of `all` that `others` does not have in the same words, counting repeats. */
-function without(all: readonly Found[], others: readonly Found[]): Found[] {
+function without(all: readonly LocatedFact[], others: readonly LocatedFact[]): LocatedFact[] {
   const left = Map.groupBy(others, ({ slot, key }) => slot + key)
   return all.filter(({ slot, key }) => !left.get(slot + key)?.pop())
 }
 
 // A fact that is alone in its clause, as in 3月，…, has no words to be known by.
-const hasWords = ({ slot }: Found): boolean => !/^\w+ \d+ □$/u.test(slot)
-const isNaming = ({ clause, text }: Found): boolean => clause.length - text.length >= NAMING_LENGTH
-const alike = (a: Found, b: Found): number =>
+const hasWords = ({ slot }: LocatedFact): boolean => !/^\w+ \d+ □$/u.test(slot)
+const isNaming = ({ clause, text }: LocatedFact): boolean => clause.length - text.length >= NAMING_LENGTH
+const alike = (a: LocatedFact, b: LocatedFact): number =>
   similarity(a.clause.replace(a.text, ''), b.clause.replace(b.text, ''))
 
 /** Takes the best pairs out of both sets, so that a changed fact gives one warning, not two. */
-function pairUp(gone: Set<Found>, come: Set<Found>, score: (a: Found, b: Found) => number): FactWarning[] {
+function pairUp(
+  gone: Set<LocatedFact>,
+  come: Set<LocatedFact>,
+  score: (a: LocatedFact, b: LocatedFact) => number,
+): FactWarning[] {
   return [...come].flatMap((after) => {
     const [before] = [...gone]
       .filter((one) => score(one, after) >= SAME_CLAUSE)
@@ -54,10 +58,10 @@ function pairUp(gone: Set<Found>, come: Set<Found>, score: (a: Found, b: Found) 
 
 /** A plan has no reports to tell whose a figure is, so its own clauses do. */
 function changedInPlace(
-  old: Found[],
-  gone: Set<Found>,
-  come: Set<Found>,
-  isSure: (fact: Found) => boolean,
+  old: LocatedFact[],
+  gone: Set<LocatedFact>,
+  come: Set<LocatedFact>,
+  isSure: (fact: LocatedFact) => boolean,
 ): FactWarning[] {
   const sameKey = Map.groupBy(old, ({ key }) => key)
   return [
@@ -71,8 +75,8 @@ function changedInPlace(
   ]
 }
 
-const unitOf = ({ key }: Found): string => key.replace(/[\d.≤≥]/gu, '')
-const mayReplace = (a: Found, b: Found): boolean =>
+const unitOf = ({ key }: LocatedFact): string => key.replace(/[\d.≤≥]/gu, '')
+const mayReplace = (a: LocatedFact, b: LocatedFact): boolean =>
   a.kind === b.kind && (a.kind !== 'figure' || unitOf(a) === unitOf(b) || !unitOf(a) || !unitOf(b))
 
 /**
@@ -86,21 +90,21 @@ export function checkFacts(
   sources: Sources | null,
 ): FactWarning[] {
   const [old, now] = [factsIn(before, people), factsIn(after, people)]
-  const [isKnown, isStill] = [states(sources ? `${before}\n${sources.known}` : before), states(after)]
+  const [isKnown, isStill] = [statesFact(sources ? `${before}\n${sources.known}` : before), statesFact(after)]
   // The plan may aim at an honour, which is not winning it.
   const isWon = hasHonour(
     [sources?.claims, ...old.flatMap(({ kind, text }) => (kind === 'honour' ? text : []))].join('\n'),
   )
-  const isNew = (fact: Found): boolean => {
+  const isNew = (fact: LocatedFact): boolean => {
     if (fact.isArticle || (sources && fact.kind === 'name')) return false
     return !(fact.kind === 'honour' ? isWon(fact.key) : isKnown(fact))
   }
-  const isLost = (fact: Found): boolean =>
+  const isLost = (fact: LocatedFact): boolean =>
     !fact.isArticle && !isStill({ ...fact, key: fact.key.replace(/[≤≥]$/u, '') })
 
   const gone = new Set(without(old, now))
   const come = new Set(without(now, old))
-  const isReplaced = (a: Found, b: Found): boolean =>
+  const isReplaced = (a: LocatedFact, b: LocatedFact): boolean =>
     a.slot === b.slot &&
     mayReplace(a, b) &&
     (hasWords(a) ? isNaming(a) || isLost(a) || isNew(b) : isLost(a) && isNew(b))
@@ -122,7 +126,7 @@ export function checkFacts(
 
 /** The warnings that a text still deserves: correcting it settles them too. */
 export function stillOpen(warnings: readonly FactWarning[], text: string): FactWarning[] {
-  const has = states(text)
+  const has = statesFact(text)
   const isBack = (fact: Fact | undefined, other: Fact): boolean =>
     fact !== undefined && text.includes(fact.clause) && !text.includes(other.clause)
   return warnings.filter(({ before, after }) =>

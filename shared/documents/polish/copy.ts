@@ -4,9 +4,9 @@ import { at } from '#shared/text/merge/node.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { Printed } from '../review/base.ts'
 import type { PlanLines } from '../review/planLines.ts'
-import { cellText } from '../review/wordBody.ts'
+import { wordCellText } from '../review/wordBody.ts'
 
-export const INSTRUCTIONS: Record<Plan['lang'], string> = {
+export const POLISH_INSTRUCTIONS: Record<Plan['lang'], string> = {
   'zh-Hans':
     '请润色下面的文字，使其条理清楚、符合公文习惯。可以调整结构，合并或拆分段落，重拟小标题。只能使用正文和事实清单里的事实，不要编造、改动或遗漏数字、日期、人名和荣誉。只回复改好的正文，不要附上事实清单。',
   'zh-Hant':
@@ -26,16 +26,16 @@ export type LineSpan = { from: number; to: number }
 export type CopySection = LineSpan & { heading: string; level: number }
 
 /** Null for a line that is no heading; 0 for the title. */
-export function levelOf({ body }: PlanLines, { index }: Printed): number | null {
+export function printedLevel({ body }: PlanLines, { index }: Printed): number | null {
   const node = body[index]
   return node?.type === NODES.heading ? Number(node.attrs['level'] ?? 1) : null
 }
 
 /** Each heading with all that is under it. */
-export function sectionsOf(lines: PlanLines): CopySection[] {
+export function copySectionsOf(lines: PlanLines): CopySection[] {
   const { printed } = lines
   const headings = printed.flatMap((line, from) => {
-    const level = levelOf(lines, line)
+    const level = printedLevel(lines, line)
     return level ? { from, level } : []
   })
   return headings.map(({ from, level }, index) => ({
@@ -53,7 +53,9 @@ function writeLine({ text, rows }: Printed): string {
   const row = (cells: string[]): string =>
     `| ${Array.from({ length: columns }, (_, index) => cells[index] ?? '').join(' | ')} |`
   return rows
-    .map((cells) => row(cells.map((cell) => cellText(cell).replaceAll('|', '\\|').replaceAll('\n', '<br>'))))
+    .map((cells) =>
+      row(cells.map((cell) => wordCellText(cell).replaceAll('|', '\\|').replaceAll('\n', '<br>'))),
+    )
     .toSpliced(1, 0, row(Array<string>(columns).fill('---')))
     .join('\n')
 }
@@ -63,5 +65,5 @@ export const writeLines = (printed: readonly Printed[]): string =>
 
 export function withInstruction(text: string, lang: Plan['lang'], sheet: readonly string[]): string {
   const facts = sheet.length > 0 ? [`【${SHEET[lang]}】`, ...sheet].join('\n- ') : []
-  return [INSTRUCTIONS[lang], text].concat(facts).join('\n\n')
+  return [POLISH_INSTRUCTIONS[lang], text].concat(facts).join('\n\n')
 }

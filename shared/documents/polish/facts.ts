@@ -1,13 +1,13 @@
 /** Finds the figures, dates, names and honours in a text, under keys that survive rewording. */
 import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
-import { narrow, valueOf } from '#shared/plan/numbering/numerals.ts'
+import { narrow, numeralValue } from '#shared/plan/numbering/numerals.ts'
 import { toSimplified } from '#shared/reading/reader/text.ts'
 import type { Fact } from '#shared/text/factWarnings.ts'
 import { splitNumber } from '../review/newBlocks.ts'
-import { namesWork, termSet } from './terms.ts'
+import { termsNameWork, termSet } from './terms.ts'
 
 /** `slot` is the fact's place in its clause, whatever its value. `implies` has vaguer keys: 3月 for 3月18日. */
-export type Found = Fact & { slot: string; implies: string[]; isArticle: boolean }
+export type LocatedFact = Fact & { slot: string; implies: string[]; isArticle: boolean }
 
 const NUMBER =
   '\\d+(?:,\\d{3})*(?:\\.\\d+)?(?:\\s?[万亿千](?![米克])(?:\\d(?![\\d.]))?)?|(?!十分)[〇零一二两三四五六七八九十][〇零一二两三四五六七八九十百千万亿]*'
@@ -57,7 +57,7 @@ export const bare = (text: string): string =>
 
 /** 1万2 is 1.2万. */
 const amountOf = (number: string): number | string =>
-  valueOf(number.replace(' ', '').replace(/^(\d+)([万千])(\d)$/u, '$1.$3$2')) ?? number
+  numeralValue(number.replace(' ', '').replace(/^(\d+)([万千])(\d)$/u, '$1.$3$2')) ?? number
 
 function keysOf({ 0: text, groups = {} }: RegExpExecArray): string[] {
   const { lead, from, number, unit = '', day, third } = groups
@@ -72,20 +72,20 @@ function keysOf({ 0: text, groups = {} }: RegExpExecArray): string[] {
     unit === '个' ? '' : (SAME_UNITS.find((units) => units.split(' ').includes(unit))?.charAt(0) ?? unit)
   const key = `${lead === '第' && same === '人' ? lead : ''}${amountOf(number)}${lead === '百分之' ? '%' : same}`
   const detail = day
-    ? `${valueOf(day)}日`
+    ? `${numeralValue(day)}日`
     : (third ?? (AT_MOST.test(text) ? '≤' : AT_LEAST.test(text) ? '≥' : ''))
-  const start = from && `${valueOf(from) ?? from}${same}`
+  const start = from && `${numeralValue(from) ?? from}${same}`
   return start ? [`${start}~${key}${detail}`, start, key, key + detail] : [key + detail, key]
 }
 
 const escape = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/]/gu, '\\$&')
 const CLAUSE = /(?:《[^《》]*》|(?<=\d),(?=\d{3})|[.:](?=\d)|[^，。；：！？,.;:!?\t])+/gu
 
-export const clausesOf = (text: string): string[] =>
+export const unnumberedClauses = (text: string): string[] =>
   text.split('\n').flatMap((line) => splitNumber(line.trim())[1].match(CLAUSE) ?? [])
 
 /** `people` are the names to look for besides those that come with a title, such as 老师. */
-export function factsIn(text: string, people: readonly string[]): Found[] {
+export function factsIn(text: string, people: readonly string[]): LocatedFact[] {
   const names = people.map(bare).filter((name) => name.length > 1)
   const spaced = names
     .sort((a, b) => b.length - a.length)
@@ -94,9 +94,9 @@ export function factsIn(text: string, people: readonly string[]): Found[] {
     ['《[^《》]*》', ...spaced.map((name) => `(?<![a-z])${name}(?![a-z])`), PERSON].join('|'),
     'giu',
   )
-  return clausesOf(text).flatMap((whole) => {
+  return unnumberedClauses(text).flatMap((whole) => {
     const clause = splitNumber(whole.trim())[1]
-    const found: (Omit<Found, 'slot'> & { index: number })[] = []
+    const found: (Omit<LocatedFact, 'slot'> & { index: number })[] = []
     // Each find is masked, because an honour or a name may hold a numeral.
     let rest = narrow(toSimplified(clause))
     const take = (kind: Fact['kind'], index: number, length: number, [key, ...implies]: string[]): void => {
@@ -121,7 +121,7 @@ export function factsIn(text: string, people: readonly string[]): Found[] {
 
 /** Whether the name of an honour is in a clause, perhaps with other words in between: 在区征文比赛中获二等奖. */
 export function hasHonour(text: string): (key: string) => boolean {
-  const clauses = clausesOf(text).map((clause) => bare(clause))
+  const clauses = unnumberedClauses(text).map((clause) => bare(clause))
   return (key) => {
     const letters = key.replace(/比赛|竞赛|评比|活动/gu, '').split('')
     const isIn = (clause: string): boolean => {
@@ -133,7 +133,7 @@ export function hasHonour(text: string): (key: string) => boolean {
 }
 
 /** Whether a text states a fact. A number without a unit matches the same number with any: 2万 and 2万元. */
-export function states(text: string): (fact: Fact) => boolean {
+export function statesFact(text: string): (fact: Fact) => boolean {
   const keys = new Set(factsIn(text, []).flatMap(({ key, implies }) => [key, ...implies]))
   const counts = new Set([...keys].flatMap((key) => COUNT.exec(key)?.[1] ?? []))
   const [words, terms, isWon] = [bare(text), termSet(text), hasHonour(text)]
@@ -145,11 +145,11 @@ export function states(text: string): (fact: Fact) => boolean {
   }
   return ({ kind, key }) => {
     if (kind === 'figure') return key.split('~').every(hasFigure)
-    if (kind === 'work') return namesWork(terms, key)
+    if (kind === 'work') return termsNameWork(terms, key)
     return kind === 'honour' ? isWon(key) : words.includes(key)
   }
 }
 
 /** Whether two figures differ only in that one has a unit. */
 export const isSameCount = (a: Fact, b: Fact): boolean =>
-  a.kind === 'figure' && b.kind === 'figure' && states(a.text)(b) && states(b.text)(a)
+  a.kind === 'figure' && b.kind === 'figure' && statesFact(a.text)(b) && statesFact(b.text)(a)

@@ -2,11 +2,11 @@
 import { similarity } from '#shared/plan/compare/similarity.ts'
 import { toSimplified } from '#shared/reading/reader/text.ts'
 import type { Printed } from '../review/base.ts'
-import { lineKey, unitKey, unitsOf } from '../review/lineUnits.ts'
+import { comparedLineKey, unitKey, unitsOf } from '../review/lineUnits.ts'
 import { splitNumber } from '../review/newBlocks.ts'
 import { textBlock, type WordBlock } from '../review/wordBody.ts'
-import { INSTRUCTIONS } from './copy.ts'
-import { BREAK } from './readPasted.ts'
+import { POLISH_INSTRUCTIONS } from './copy.ts'
+import { BREAK } from './readPastedRevision.ts'
 
 const EDITING = '(?:修改|修订|改动|改写|润色|润饰|优化|调整|变更)'
 /** Speaks of the text, or to its author. */
@@ -33,7 +33,7 @@ const NOTES = new RegExp(
 const SAME_LINE = 0.5
 
 const isEcho = ({ text }: WordBlock): boolean =>
-  Object.values(INSTRUCTIONS).some((one) => text.length > 8 && one.includes(text))
+  Object.values(POLISH_INSTRUCTIONS).some((one) => text.length > 8 && one.includes(text))
 
 // Rules also separate sections, so one ends the text only if no section follows.
 const isOuterBreak = (block: WordBlock, beyond: WordBlock[]): boolean =>
@@ -46,7 +46,7 @@ export function withoutFraming(
   const keys = unitsOf(printed).map(unitKey)
   const exact = new Set(keys)
   const closest = (text: string): string | undefined => {
-    const key = lineKey(text)
+    const key = comparedLineKey(text)
     if (exact.has(key)) return key
     const isNear = ({ length }: string): boolean => length < key.length * 3 && key.length < length * 3
     return keys.find((one) => isNear(one) && similarity(one, key) >= SAME_LINE)
@@ -63,7 +63,7 @@ export function withoutFraming(
   const followsOriginal = (block: WordBlock, above: readonly WordBlock[]): boolean => {
     const previous = above.at(-1)
     if (!previous || (previous !== BREAK && !says(REMARK, previous)) || !isText(block)) return false
-    const quoted = above.filter(isText).map(({ text }) => lineKey(text))
+    const quoted = above.filter(isText).map(({ text }) => comparedLineKey(text))
     return quoted.every((key) => exact.has(key)) && quoted[0] === closest(block.text)
   }
 
@@ -72,7 +72,7 @@ export function withoutFraming(
   for (const whole of pasted) {
     const block = withoutLeadIn(
       whole,
-      (text) => says(REMARK, textBlock(text)) && !exact.has(lineKey(whole.text)),
+      (text) => says(REMARK, textBlock(text)) && !exact.has(comparedLineKey(whole.text)),
       isText,
     )
     if (block !== BREAK && (isEcho(block) || block.text === '')) continue
@@ -80,7 +80,8 @@ export function withoutFraming(
     if (says(NOTES, block)) isInNotes = true
     else if (isInNotes)
       isInNotes = hasBegun
-        ? !exact.has(lineKey(block.text)) || blocks.some(({ text }) => lineKey(text) === lineKey(block.text))
+        ? !exact.has(comparedLineKey(block.text)) ||
+          blocks.some(({ text }) => comparedLineKey(text) === comparedLineKey(block.text))
         : !isText(block)
     if (isInNotes) continue
     if (followsOriginal(block, blocks)) blocks.length = 0
@@ -115,7 +116,7 @@ function withoutLeadIn(
   isText: (block: WordBlock) => boolean,
 ): WordBlock {
   if (block.rows || block === BREAK) return block
-  const text = Object.values(INSTRUCTIONS)
+  const text = Object.values(POLISH_INSTRUCTIONS)
     .reduce((rest, one) => rest.replace(one, ''), block.text)
     .trim()
   const [, lead = '', rest = ''] = /^([^：:]{1,60})[：:]\s*(.+)$/u.exec(text) ?? []

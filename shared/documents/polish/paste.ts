@@ -5,7 +5,7 @@ import { MAX_FACT_CHANGES, MAX_FACT_LENGTH, type WordSource } from '#shared/reco
 import { type FactWarning, readWarnings, writeWarnings } from '#shared/text/factWarnings.ts'
 import { type Node, sameList, sameNode } from '#shared/text/merge/node.ts'
 import { trimCommon } from '#shared/text/merge/applying/patchText.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { planLines } from '../review/planLines.ts'
@@ -13,14 +13,14 @@ import { rebuild, rebuildPart } from '../review/rebuild.ts'
 import { type ReviewItem, revisionItems } from '../review/review.ts'
 import { annexedFields, withoutAnnex } from './annexed.ts'
 import { checkFacts, stillOpen, textOfNodes } from './check.ts'
-import { sectionsOf, withoutSheet } from './copy.ts'
+import { copySectionsOf, withoutSheet } from './copy.ts'
 import { factsIn } from './facts.ts'
 import { withoutFraming } from './framing.ts'
-import { locate, recognise } from './locate.ts'
-import { readPasted } from './readPasted.ts'
+import { locateRevisedLines, recognise } from './locateRevisedLines.ts'
+import { readPastedRevision } from './readPastedRevision.ts'
 import type { Review, Sources } from './sources.ts'
 
-export type Scope = 'whole' | 'part'
+export type PasteScope = 'whole' | 'part'
 /** `ignored` has the lines that were taken for remarks on the text. */
 export type NewVersion = {
   scope: 'whole'
@@ -31,7 +31,7 @@ export type NewVersion = {
   warnings: FactWarning[]
 }
 /** `sections` has the headings of those that came back, or is null for all. */
-export type Suggested = {
+export type PastedSuggestions = {
   scope: 'part'
   ignored: string[]
   review: Review | null
@@ -39,7 +39,7 @@ export type Suggested = {
   keptTables: number
   items: Iterable<ReviewItem>
 }
-type Options = { people: readonly string[]; sources: Sources | null; scope?: Scope | undefined }
+type Options = { people: readonly string[]; sources: Sources | null; scope?: PasteScope | undefined }
 
 const shorten = (text = ''): string => text.slice(0, MAX_FACT_LENGTH).toWellFormed()
 
@@ -49,14 +49,14 @@ export function readRevision(
   doc: Y.Doc,
   state: PlanState,
   { people, sources, scope }: Options,
-): NewVersion | Suggested | null {
+): NewVersion | PastedSuggestions | null {
   const stored = planLines(doc)
   const { body } = stored
   const { text, annex } = withoutAnnex(withoutSheet(pasted), stored.printed)
   const fields = annexedFields(doc, body, text, annex.length > 0)
   const lines = fields.body === body ? stored : planLines(doc, fields.body)
   const { printed } = lines
-  const { blocks, ignored: remarks } = withoutFraming(readPasted(text, printed), printed)
+  const { blocks, ignored: remarks } = withoutFraming(readPastedRevision(text, printed), printed)
   const ignored = [...remarks, ...annex]
   const match = recognise(lines, blocks, sources?.topics ?? '')
   if (match === null) return null
@@ -75,14 +75,14 @@ export function readRevision(
     return { scope: 'whole', ignored, review, base: body, body: next, warnings }
   }
 
-  const span = locate(lines, blocks, match)
+  const span = locateRevisedLines(lines, blocks, match)
   const part = printed.slice(span.from, span.to)
   const revised = rebuildPart(lines.body, part, blocks)
   const wanted = fields.restore(revised)
   const warnings = check(wanted)
   const keysOf = (nodes: readonly Node[]): string[] =>
     factsIn(textOfNodes(nodes), people).map(({ key }) => key)
-  const sourceOf = ({ from, to }: Change): WordSource => {
+  const sourceOf = ({ from, to }: StoredChange): WordSource => {
     const { before: old, after: now } = trimCommon(keysOf(from), keysOf(to))
     const facts = warnings
       .filter(
@@ -92,7 +92,7 @@ export function readRevision(
       .map(({ before, after }) => ({ before: shorten(before?.text), after: shorten(after?.text) }))
     return { author: '', origin: 'paste', ...(facts.length > 0 && { facts }) }
   }
-  const sections = sectionsOf(lines)
+  const sections = copySectionsOf(lines)
   const touched = sections.filter(({ from, to }) => from < span.to && to > span.from)
   const inner = touched.findLast(({ from, to }) => from <= span.from && to >= span.to)
   const outer = touched.filter((one) => !touched.some(({ from, to }) => from < one.from && to >= one.to))
@@ -109,7 +109,7 @@ export function readRevision(
 }
 
 /** False if the text was edited after it was compared. */
-export const isCurrent = (doc: Y.Doc, { base }: NewVersion): boolean =>
+export const isBaseUnchanged = (doc: Y.Doc, { base }: NewVersion): boolean =>
   sameList(readTree(doc).body, base, sameNode)
 
 export function writeVersion(doc: Y.Doc, { body, warnings }: NewVersion): void {

@@ -31,7 +31,7 @@ const LONG_FORM = new RegExp(Object.keys(SHORT_FORMS).join('|'), 'gu')
 export const normal = (text: string): string => toSimplified(text).toLowerCase()
 
 /** Pairs of Chinese characters, and other words by their first letters. */
-export const termsOf = (text: string): string[] =>
+export const matchingTerms = (text: string): string[] =>
   [...normal(text).matchAll(/(?=(\p{Script=Han}{2}))|[a-z]{3,}|\d+/gu)].map(
     ([word, pair]) => pair ?? word.replace(/(?<=...)(?:s|ed|ing)$/u, '').slice(0, 6),
   )
@@ -41,7 +41,7 @@ const shortened = (text: string): string =>
 
 /** With those of the short forms, by which a text may name the same work. */
 export const termSet = (text: string): Set<string> =>
-  new Set([text, shortened(text)].flatMap((one) => termsOf(normal(one).replace(DAY, ' '))))
+  new Set([text, shortened(text)].flatMap((one) => matchingTerms(normal(one).replace(DAY, ' '))))
 
 /** In lower case and Simplified Chinese, with spaces in the place of common words. */
 export const withoutCommon = (text: string): string =>
@@ -49,14 +49,14 @@ export const withoutCommon = (text: string): string =>
 
 /** The terms that tell a text from others. Figures are compared separately. */
 export const keyTerms = memoize((text): string[] => [
-  ...new Set(termsOf(withoutCommon(text).replace(/\d/gu, ' '))),
+  ...new Set(matchingTerms(withoutCommon(text).replace(/\d/gu, ' '))),
 ])
 
 /** A name's key terms. Where common words leave only single characters, as in 教师节活动, their pairs serve. */
 export const nameTerms = memoize((name): string[] => {
   if (keyTerms(name).length > 0) return keyTerms(name)
   const left = withoutCommon(name)
-  return [...new Set(termsOf(name))].filter((term) =>
+  return [...new Set(matchingTerms(name))].filter((term) =>
     term.split('').some((one) => /\p{Script=Han}/u.test(one) && left.includes(one)),
   )
 })
@@ -65,7 +65,7 @@ export const nameTerms = memoize((name): string[] => {
 const ENOUGH = 4
 
 /** Whether a text with these terms names the work. It may be reworded, so half of one of its clauses will do. */
-export function namesWork(terms: ReadonlySet<string>, title: string): boolean {
+export function termsNameWork(terms: ReadonlySet<string>, title: string): boolean {
   const found = (own: readonly string[]): number => own.filter((term) => terms.has(term)).length
   const all = nameTerms(title)
   // 工会活动 has only common words.

@@ -49,19 +49,19 @@ const similar: Matcher = (before, after, minSimilarity = MIN_SIMILARITY) => {
 const positional: Matcher = (before, after) =>
   before.length === after.length ? before.map((_, index) => [index, index]) : []
 
-export type Gap = { before: [from: number, to: number]; after: [from: number, to: number] }
+export type UnpairedRange = { before: [from: number, to: number]; after: [from: number, to: number] }
 
 /** The unpaired ranges. */
-export function gapsOf(pairs: readonly Pair[], before: number, after: number): Gap[] {
+export function unpairedRanges(pairs: readonly Pair[], before: number, after: number): UnpairedRange[] {
   const bounds: Pair[] = [[-1, -1], ...pairs, [before, after]]
-  return bounds.slice(1).flatMap(([a, b], index): Gap[] => {
+  return bounds.slice(1).flatMap(([a, b], index): UnpairedRange[] => {
     const [lastA, lastB] = at(bounds, index)
     return a + b === lastA + lastB + 2 ? [] : [{ before: [lastA + 1, a], after: [lastB + 1, b] }]
   })
 }
 
-export const changedRanges = (before: string[], after: string[]): Gap[] =>
-  gapsOf(equal(before, after), before.length, after.length)
+export const changedRanges = (before: string[], after: string[]): UnpairedRange[] =>
+  unpairedRanges(equal(before, after), before.length, after.length)
 
 /** Pairs texts in order: equal ones, then similar ones, then those that replace each other one for one. */
 export function alignTexts(
@@ -71,7 +71,7 @@ export function alignTexts(
 ): Pair[] {
   const pairs: Pair[] = []
   for (const match of [equal, similar, positional]) {
-    for (const gap of gapsOf(pairs, before.length, after.length))
+    for (const gap of unpairedRanges(pairs, before.length, after.length))
       for (const [a, b] of match(before.slice(...gap.before), after.slice(...gap.after), minSimilarity))
         pairs.push([gap.before[0] + a, gap.after[0] + b])
     pairs.sort(([a], [b]) => a - b)
@@ -80,5 +80,5 @@ export function alignTexts(
 }
 
 /** Splits after punctuation, but not inside a figure such as 3,000 or 4:20. A line break stands alone. */
-export const splitClauses = (text: string): string[] =>
+export const splitAfterPunctuation = (text: string): string[] =>
   text.split(/(?<=[。；！？;\n])|(?<=[，,.!?])(?!\d)|(?<=\D，)|(?=\n)/u).filter(Boolean)

@@ -2,17 +2,17 @@
 import * as Y from 'yjs'
 import type { FieldName } from '#shared/plan/fields/fields.ts'
 import { BlockId } from '#shared/plan/ids.ts'
-import type { Entry } from '#shared/reading/budget/total.ts'
+import type { BudgetEntry } from '#shared/reading/budget/total.ts'
 import { FIELDS_OF } from '#shared/reading/reader/entries.ts'
 import { type AnnexColumn, uncapitalised } from '#shared/reading/render/annex.ts'
-import { cellLine, changedFields, rowWords, unitIn } from '#shared/reading/table/rowWords.ts'
+import { cellLine, rewordedFields, rowWords, unitIn } from '#shared/reading/table/rowWords.ts'
 import { type Leaf, leavesOf } from '#shared/text/merge/applying/leaves.ts'
-import { withText } from '#shared/text/merge/applying/withText.ts'
+import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 import { type Node, sameList, sameNode, withoutSource } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { applyToText, type Text } from '#shared/writing/change/change.ts'
-import type { Changes } from '#shared/writing/fields/rewrite.ts'
+import type { ChangedWords } from '#shared/writing/fields/rewrite.ts'
 import type { EntryRef } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { write } from '#shared/writing/write.ts'
@@ -35,14 +35,15 @@ const CELL_FIELDS: { columns: AnnexColumn[]; fields: FieldName[] }[] = [
   { columns: ['notes'], fields: ['status'] },
 ]
 
-function entryOf({ base, reading }: ReviewedFile, row: number | undefined): Entry | undefined {
+function entryOf({ base, reading }: ReviewedFile, row: number | undefined): BudgetEntry | undefined {
   const ref = base.paper?.annex?.rows[row ?? -1]
-  const entries: Entry[] | undefined = ref?.kind === 'goal' ? reading?.plan.goals : reading?.plan.monthly
+  const entries: BudgetEntry[] | undefined =
+    ref?.kind === 'goal' ? reading?.plan.goals : reading?.plan.monthly
   return entries?.filter(({ block }) => block === ref?.block)[ref?.index ?? -1]
 }
 
 /** The block and the words of a row's entry, for a comment's anchor. */
-export function entryPlace(
+export function annexRowAnchor(
   file: ReviewedFile,
   row: number | undefined,
 ): [Leaf | undefined, CommentRange | undefined] {
@@ -63,7 +64,12 @@ function bodyOf({ front, blocks }: Text): readonly Node[] {
 }
 
 /** Undefined if the values need more than new words: a suggestion cannot remove a stored correction. */
-function withFields(reading: ReadText, entry: EntryRef, changes: Changes, seed: string): Texts | undefined {
+function withFields(
+  reading: ReadText,
+  entry: EntryRef,
+  changes: ChangedWords,
+  seed: string,
+): Texts | undefined {
   let count = 0
   const newId = (): BlockId => BlockId.parse(hashId(seed, entry, changes, count++))
   const { change, refused } = write(reading, [{ type: 'set', entry, changes }], newId)
@@ -79,7 +85,7 @@ function withTitle({ text }: ReviewedFile, { block }: EntryRef, before = '', aft
   const parts = leaf?.text.split(before) ?? []
   if (second || parts.length !== 2) return undefined
   const wanted = mapLeaves(text.body, (node) =>
-    node === leaf?.node ? withText(node, parts.join(after)) : node,
+    node === leaf?.node ? nodeWithText(node, parts.join(after)) : node,
   )
   return [text.stored, text.restore(text.body, wanted)]
 }
@@ -94,7 +100,11 @@ function changedClauses(before: string, after: string): [before: string, after: 
 }
 
 /** A title's capital may be the annex's own. A new first word is taken as it was typed, because it may be a name. */
-function titlesInText(entry: Entry | undefined, before = '', after = ''): [before: string, after: string] {
+function titlesInText(
+  entry: BudgetEntry | undefined,
+  before = '',
+  after = '',
+): [before: string, after: string] {
   if (!entry || entry.quote.includes(before)) return [before, after]
   if (!entry.quote.includes(uncapitalised(before))) return changedClauses(before, after)
   const hasSameStart = before.split(/\b/u)[0] === after.split(/\b/u)[0]
@@ -124,7 +134,7 @@ function* rowChanges(
     rowWords(cells, entry.kind === 'goal', unit, reading.plan.lang)
   const [old, now] = [wordsOf(before, units[0]), wordsOf(after, units[1])]
   if (isRemark) now.budget = wordsOf({ ...after, notes: '' }, units[1]).budget ?? ''
-  const changed = changedFields(old, now).filter((name) => FIELDS_OF[entry.kind].includes(name))
+  const changed = rewordedFields(old, now).filter((name) => FIELDS_OF[entry.kind].includes(name))
   const unsaid = new Set(authors.keys())
   if (unsaid.delete('title'))
     yield changeOf(

@@ -15,7 +15,7 @@ import { NODES } from '#shared/text/schema.ts'
 import { tablePartCount } from '../export/tableGrid.ts'
 import { PrintedText, printEditsOf } from './printedText.ts'
 import { hashId } from './stamp.ts'
-import { cellText, type WordBlock, WordBody } from './wordBody.ts'
+import { wordCellText, type WordBlock, WordBody } from './wordBody.ts'
 import { readComments } from './wordComments.ts'
 
 export type PrintedCell = { index: number; continues: boolean; blocks: Printed[] }
@@ -177,6 +177,6 @@ export function createBase(
   const base = { body, printed, struck, images, comments }
   if (paper === undefined) return base
   const { front, edits, index } = paper
-  const cells = blocks.findLast(({ rows }) => rows)?.rows?.map((row) => row.map(cellText))
+  const cells = blocks.findLast(({ rows }) => rows)?.rows?.map((row) => row.map(wordCellText))
   return { ...base, paper: { front, edits, annex: index && cells && { ...index, cells } } }
 }

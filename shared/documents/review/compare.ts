@@ -2,17 +2,30 @@
 import { DRAFT_MARK, ENDS_IN_DRAFT_MARK } from '#shared/plan/files/draftMark.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { at, type Node, ownText } from '#shared/text/merge/node.ts'
-import { withText } from '#shared/text/merge/applying/withText.ts'
+import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { alignTexts, changedRanges, type Gap, gapsOf, type Pair, splitClauses } from './align.ts'
+import {
+  alignTexts,
+  changedRanges,
+  type UnpairedRange,
+  unpairedRanges,
+  type Pair,
+  splitAfterPunctuation,
+} from './align.ts'
 import type { Base, Printed, PrintedCell } from './base.ts'
 import { AnnexComparison, findAnnex } from './compareAnnex.ts'
-import { buildBlocks, type Builder, buildParagraphs, buildRows, monthsOf } from './newBlocks.ts'
+import {
+  buildBlocks,
+  type Builder,
+  buildParagraphs,
+  buildWordRows,
+  monthsOfHeadingLine,
+} from './newBlocks.ts'
 import { hashId } from './stamp.ts'
-import { cellText, type WordBlock, type WordBody, type WordCell } from './wordBody.ts'
+import { wordCellText, type WordBlock, type WordBody, type WordCell } from './wordBody.ts'
 
 /** Replaces children `from` to `to` of the base's node at `path`. `authors` is empty if it was not tracked. */
-export type Edit = {
+export type ReviewEdit = {
   path: readonly number[]
   from: number
   to: number
@@ -42,9 +55,9 @@ const clauseOffset = (clauses: string[], count: number): number => clauses.slice
 type Grid = readonly (readonly (PrintedCell | WordCell)[])[]
 
 const isRectangular = (grid: Grid): boolean => grid.every(({ length }) => length === grid[0]?.length)
-const rowTexts = (grid: Grid): string[] => grid.map((cells) => cells.map(cellText).join(''))
+const rowTexts = (grid: Grid): string[] => grid.map((cells) => cells.map(wordCellText).join(''))
 const columnTexts = (grid: Grid): string[] =>
-  (grid[0] ?? []).map((_, column) => grid.map((cells) => cellText(at(cells, column))).join(''))
+  (grid[0] ?? []).map((_, column) => grid.map((cells) => wordCellText(at(cells, column))).join(''))
 
 /** Pairs the rows of two versions of a table, and the cells of each pair of rows. */
 function pairCells(before: Grid, after: Grid): { rows: Pair; cells: Pair[] }[] {
@@ -53,12 +66,12 @@ function pairCells(before: Grid, after: Grid): { rows: Pair; cells: Pair[] }[] {
   return alignTexts(rowTexts(before), rowTexts(after)).map((rows) => {
     const [old, now] = [at(before, rows[0]), at(after, rows[1])]
     if (old.length === now.length) return { rows, cells: old.map((_, index) => [index, index]) }
-    return { rows, cells: columns ?? alignTexts(old.map(cellText), now.map(cellText)) }
+    return { rows, cells: columns ?? alignTexts(old.map(wordCellText), now.map(wordCellText)) }
   })
 }
 
-export class Comparison {
-  readonly edits: Edit[] = []
+export class ReviewComparison {
+  readonly edits: ReviewEdit[] = []
   readonly manual: ManualEdit[] = []
   /** For each paragraph of the file, its block of the base, or else an adjacent one. */
   readonly origins = new Map<WordBlock, Node | undefined>()
@@ -122,7 +135,7 @@ export class Comparison {
       else if (key(line) !== key(block) && !this.compareText(scope, line, block))
         this.manual.push({ near, before: line.text, after: block.text, authors: this.authorsOf([block]) })
     }
-    for (const gap of gapsOf(pairs, printed.length, blocks.length)) {
+    for (const gap of unpairedRanges(pairs, printed.length, blocks.length)) {
       this.insertBlocks(scope, gap, blocks.slice(...gap.after))
       this.deleteBlocks(scope, gap)
     }
@@ -145,9 +158,12 @@ export class Comparison {
       prefix !== '' && line.startsWith(prefix) ? prefix : mayBeTyped ? (typedNumber(line)?.text ?? '') : ''
     if ((prefix !== '' && number === '') || !line.includes(note)) return false
     const text = line.slice(number.length).replace(note, '').trim()
-    const [before, after] = [splitClauses(own.trim()), splitClauses(text)]
+    const [before, after] = [splitAfterPunctuation(own.trim()), splitAfterPunctuation(text)]
     const [ownStart, start] = [own.indexOf(own.trim()), Math.max(0, block.text.indexOf(text))]
-    const reworded = withText(node, own.slice(0, ownStart) + text + own.slice(ownStart + own.trim().length))
+    const reworded = nodeWithText(
+      node,
+      own.slice(0, ownStart) + text + own.slice(ownStart + own.trim().length),
+    )
     for (const gap of changedRanges(before, after)) {
       const [from = 0, to = 0] = gap.after.map((count) => start + clauseOffset(after, count))
       const [head, tail] = gap.before.map((count) => ownStart + clauseOffset(before, count))
@@ -159,7 +175,7 @@ export class Comparison {
         path,
         from: index,
         to: index + 1,
-        nodes: [withText(node, edited)],
+        nodes: [nodeWithText(node, edited)],
         reworded,
         authors,
       })
@@ -167,7 +183,7 @@ export class Comparison {
     return true
   }
 
-  private deleteBlocks(scope: Scope, gap: Gap): void {
+  private deleteBlocks(scope: Scope, gap: UnpairedRange): void {
     const { path, nodes, printed } = scope
     const lines = printed.slice(...gap.before)
     const runs: Printed[][] = []
@@ -192,13 +208,13 @@ export class Comparison {
     for (const run of runs) {
       const from = at(run, 0).index
       // A cell must keep one paragraph.
-      const rest = run.length === nodes.length && path.length > 0 ? [withText(at(nodes, 0), '')] : []
-      const authors = this.authorsOf([], cellText({ blocks: run }))
+      const rest = run.length === nodes.length && path.length > 0 ? [nodeWithText(at(nodes, 0), '')] : []
+      const authors = this.authorsOf([], wordCellText({ blocks: run }))
       this.edits.push({ path, from, to: from + run.length, nodes: rest, authors })
     }
   }
 
-  private insertBlocks(scope: Scope, gap: Gap, blocks: WordBlock[]): void {
+  private insertBlocks(scope: Scope, gap: UnpairedRange, blocks: WordBlock[]): void {
     if (blocks.length === 0) return
     const { path, nodes, printed } = scope
     const [above, below] = [printed[gap.before[0] - 1], printed[gap.before[0]]]
@@ -214,7 +230,7 @@ export class Comparison {
           ? nodes.indexOf(near)
           : 0
     const authors = this.authorsOf(blocks)
-    const builder = this.builder(path, from, cellText({ blocks }))
+    const builder = this.builder(path, from, wordCellText({ blocks }))
     if (path.length > 0) {
       const added = buildParagraphs(blocks, builder)
       const blank = printed.length === 0 && near?.type === NODES.paragraph ? near : undefined
@@ -227,8 +243,8 @@ export class Comparison {
     )
     // A heading inside a month would change the month of the items below it.
     const splitsMonth = nodes[printed[gap.before[1]]?.index ?? -1]?.type === NODES.monthlyItem
-    if (splitsMonth && blocks.some(({ text }) => monthsOf(text))) {
-      this.manual.push({ near, before: '', after: cellText({ blocks }), authors })
+    if (splitsMonth && blocks.some(({ text }) => monthsOfHeadingLine(text))) {
+      this.manual.push({ near, before: '', after: wordCellText({ blocks }), authors })
       return
     }
     const continues =
@@ -273,7 +289,7 @@ export class Comparison {
         )
       }
     }
-    let gaps = gapsOf(
+    let gaps = unpairedRanges(
       pairs.map(({ rows }) => rows),
       before.length,
       after.length,
@@ -285,10 +301,10 @@ export class Comparison {
       const [from, to] = gap.before
       const rows = after.slice(...gap.after)
       const added = rows.flat().flatMap((cell) => (existing.has(cell) ? [] : cell.blocks))
-      const nodes = buildRows(rows, this.builder(path, from, cellText({ blocks: added })), (cell) =>
+      const nodes = buildWordRows(rows, this.builder(path, from, wordCellText({ blocks: added })), (cell) =>
         existing.get(cell),
       )
-      const authors = this.authorsOf(added, before.slice(from, to).flat().map(cellText).join('\n'))
+      const authors = this.authorsOf(added, before.slice(from, to).flat().map(wordCellText).join('\n'))
       this.edits.push({ path, from, to, nodes, authors })
     }
   }

@@ -1,12 +1,12 @@
 /** Finds a reviewer's edits of the annex. A row is known by its words, so it may have been moved or renumbered. */
 import { similarity } from '#shared/plan/compare/similarity.ts'
 import type { AnnexColumn } from '#shared/reading/render/annex.ts'
-import { matchRowsWithEvidence, type Row } from '#shared/reading/reader/matchRows.ts'
+import { matchRowsWithEvidence, type MatchableRow } from '#shared/reading/reader/matchRows.ts'
 import { type RowCells, unitIn } from '#shared/reading/table/rowWords.ts'
 import { at } from '#shared/text/merge/node.ts'
 import { alignTexts } from './align.ts'
 import { type BaseAnnex, squeeze } from './base.ts'
-import { cellText, type WordBlock, type WordCell } from './wordBody.ts'
+import { wordCellText, type WordBlock, type WordCell } from './wordBody.ts'
 
 /** `row` counts the annex's entries from 0. `authors` has the changed cells, each with those who tracked its change. */
 export type RowEdit = {
@@ -28,7 +28,7 @@ const blocksOf = (cells: readonly WordCell[]): WordBlock[] => cells.flatMap(({ b
 /** The table whose header is most like the annex's, even if all its rows were edited. */
 export function findAnnex({ cells }: BaseAnnex, blocks: readonly WordBlock[]): WordBlock | undefined {
   const header = at(cells, 0).join('')
-  const scores = blocks.map(({ rows }) => similarity(rows?.[0]?.map(cellText).join('') ?? '', header))
+  const scores = blocks.map(({ rows }) => similarity(rows?.[0]?.map(wordCellText).join('') ?? '', header))
   return blocks[scores.lastIndexOf(Math.max(0.6, ...scores))]
 }
 
@@ -37,11 +37,14 @@ function textsOf(rows: readonly WordCell[][]): string[][] {
   let above: string[] = []
   return rows.map(
     (cells) =>
-      (above = cells.map((cell, column) => (cell.continues ? (above[column] ?? '') : cellText(cell)))),
+      (above = cells.map((cell, column) => (cell.continues ? (above[column] ?? '') : wordCellText(cell)))),
   )
 }
 
-function rowsOf(texts: readonly string[][], columns: readonly AnnexColumn[]): (Row & { place: number })[] {
+function rowsOf(
+  texts: readonly string[][],
+  columns: readonly AnnexColumn[],
+): (MatchableRow & { place: number })[] {
   return texts.map((row, place) => {
     const { number = '', ...cells }: RowCells = Object.fromEntries(
       columns.map((name, column) => [name, squeeze(row[column] ?? '')]),

@@ -8,7 +8,7 @@ import { listThreads } from '#shared/record/threads.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { keepMonthHeadings } from '#shared/text/merge/applying/months.ts'
 import { idsOf, type Node, sameList, textOf } from '#shared/text/merge/node.ts'
-import { monthsOf } from '#shared/text/merge/outline.ts'
+import { monthsAttribute } from '#shared/text/merge/outline.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { holdsWords } from '#shared/text/passages.ts'
 import { NODES } from '#shared/text/schema.ts'
@@ -45,12 +45,12 @@ const isBlank = (node: Node): boolean => holdsWords(node.type) && textOf(node).t
 function wantedOf({ base, doc }: SuggestingDraft): readonly Node[] {
   const { body } = readTree(doc)
   const known = new Map(base.map((node) => [idsOf(node)[0], node]))
-  const months = new Set([...base, ...body.filter((node) => !isBlank(node))].map(monthsOf))
+  const months = new Set([...base, ...body.filter((node) => !isBlank(node))].map(monthsAttribute))
   const isLeftOver = (node: Node): boolean => {
     const old = known.get(idsOf(node)[0])
     if (old !== undefined) return !isBlank(old)
     // A new month stands on an empty item until it has work.
-    return node.type === NODES.goal || (node.type === NODES.monthlyItem && months.has(monthsOf(node)))
+    return node.type === NODES.goal || (node.type === NODES.monthlyItem && months.has(monthsAttribute(node)))
   }
   return keepMonthHeadings(
     body,

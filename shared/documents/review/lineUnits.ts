@@ -3,9 +3,9 @@ import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { similarity } from '#shared/plan/compare/similarity.ts'
 import { at } from '#shared/text/merge/node.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { alignTexts, gapsOf, type Pair } from './align.ts'
+import { alignTexts, unpairedRanges, type Pair } from './align.ts'
 import type { Printed } from './base.ts'
-import { monthsOf, splitNumber } from './newBlocks.ts'
+import { monthsOfHeadingLine, splitNumber } from './newBlocks.ts'
 import { isCaption, type PlanLines } from './planLines.ts'
 import type { WordBlock } from './wordBody.ts'
 
@@ -36,22 +36,25 @@ const PLAIN_MONTH = /^[\d一二三四五六七八九十]+\s?月份?[：:]?$/u
 const comparable = (text: string): string => withoutSpacing(text).replace(/(?<=.)[：:]$/u, '')
 
 /** What is compared of a line: not its number, a closing colon or the spelling of a month heading. */
-export const lineKey = (text: string): string =>
-  (PLAIN_MONTH.test(text) ? monthsOf(text)?.concat('月') : null) ?? comparable(splitNumber(text)[1])
+export const comparedLineKey = (text: string): string =>
+  (PLAIN_MONTH.test(text) ? monthsOfHeadingLine(text)?.concat('月') : null) ??
+  comparable(splitNumber(text)[1])
 
 export const unitKey = ({ line, number, text }: Unit): string =>
-  line.prefix !== '' && number === line.prefix ? comparable(text) : lineKey(number + text)
+  line.prefix !== '' && number === line.prefix ? comparable(text) : comparedLineKey(number + text)
 
 /** Pairs a table only with a table, and a month heading only with one, or with a line much like it. */
 export function pairUnits(units: readonly Unit[], blocks: readonly WordBlock[]): Pair[] {
-  const [before, after] = [units.map(unitKey), blocks.map(({ text }) => lineKey(text))]
+  const [before, after] = [units.map(unitKey), blocks.map(({ text }) => comparedLineKey(text))]
   const isSameKind = ([a, b]: Pair): boolean => {
     const [{ line }, { rows, text }] = [at(units, a), at(blocks, b)]
     if (line.rows || rows) return !line.rows === !rows
-    return !monthsOf(line.text) === !monthsOf(text) || similarity(line.text, text) >= 0.5
+    return (
+      !monthsOfHeadingLine(line.text) === !monthsOfHeadingLine(text) || similarity(line.text, text) >= 0.5
+    )
   }
   const pairs = alignTexts(before, after).filter(isSameKind)
-  for (const gap of gapsOf(pairs, before.length, after.length))
+  for (const gap of unpairedRanges(pairs, before.length, after.length))
     for (const [a, b] of alignTexts(before.slice(...gap.before), after.slice(...gap.after), REWRITTEN))
       pairs.push([gap.before[0] + a, gap.after[0] + b])
   return pairs.filter(isSameKind).sort(([a], [b]) => a - b)
@@ -61,7 +64,7 @@ export function pairUnits(units: readonly Unit[], blocks: readonly WordBlock[]):
 export function withPlanNumber({ number, text }: Unit, revised: string): string {
   const typed = typedNumber(revised)
   if (typed !== null && typed.level !== typedNumber(number)?.level) return revised
-  if (lineKey(number + text) === lineKey(revised)) return number + text
+  if (comparedLineKey(number + text) === comparedLineKey(revised)) return number + text
   return typed === null && number !== '' && revised.startsWith(number)
     ? revised
     : number + splitNumber(revised)[1]
@@ -88,9 +91,10 @@ export function partnersOf(
     unit: at(units, a),
     block: at(blocks, b),
   }))
-  for (const pair of inOrder) if (unitKey(pair.unit) === lineKey(pair.block.text)) take(pair)
+  for (const pair of inOrder) if (unitKey(pair.unit) === comparedLineKey(pair.block.text)) take(pair)
   const equal = Map.groupBy(units, unitKey)
-  for (const block of blocks) for (const unit of equal.get(lineKey(block.text)) ?? []) take({ block, unit })
+  for (const block of blocks)
+    for (const unit of equal.get(comparedLineKey(block.text)) ?? []) take({ block, unit })
   const likeness = (unit: Unit, block: WordBlock): number => {
     const { line, number } = unit
     const { type, attrs } = at(body, line.index)
@@ -99,7 +103,7 @@ export function partnersOf(
     if (attrs['level'] === 0 && block === blocks[0] && !level && block.text.length <= MAX_TITLE_LENGTH)
       return 1
     if ((type === NODES.heading || level === 1) && level !== typedNumber(number + unit.text)?.level) return 0
-    const score = similarity(unitKey(unit), lineKey(block.text))
+    const score = similarity(unitKey(unit), comparedLineKey(block.text))
     return isCaption(body, line) && score < SAME_CAPTION ? 0 : score
   }
   const free = units.filter((unit) => !taken.has(unit))

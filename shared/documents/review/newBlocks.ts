@@ -3,7 +3,7 @@ import { CELL_ROWS, type HeadingLevel } from '#shared/plan/blocks/block.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { monthHeadingOf } from '#shared/reading/reader/values.ts'
 import { type Attrs, createNode, type Node } from '#shared/text/merge/node.ts'
-import { withText } from '#shared/text/merge/applying/withText.ts'
+import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { WordBlock, WordCell } from './wordBody.ts'
 
@@ -23,13 +23,13 @@ export const pick = (attrs: Attrs, ...names: string[]): Attrs =>
   Object.fromEntries(Object.entries(attrs).filter(([name]) => names.includes(name)))
 
 /** The months of a line that is only a month heading. */
-export function monthsOf(line: string): string | null {
+export function monthsOfHeadingLine(line: string): string | null {
   const heading = monthHeadingOf(line.trim())
   return heading && /^[\s：:]*$/u.test(line.trim().slice(heading.length)) ? heading.months.join() : null
 }
 
 /** Rows with Word's spans. `existing` supplies the cells that the plan already has. */
-export function buildRows(
+export function buildWordRows(
   rows: readonly WordCell[][],
   builder: Builder,
   existing: (cell: WordCell) => Node | undefined = () => undefined,
@@ -56,7 +56,7 @@ export function buildRows(
 }
 
 const buildParagraph = (text: string, { newId }: Builder): Node =>
-  withText(createNode(NODES.paragraph, { id: newId() }), text.trim())
+  nodeWithText(createNode(NODES.paragraph, { id: newId() }), text.trim())
 
 export const buildParagraphs = (blocks: readonly WordBlock[], builder: Builder): Node[] =>
   blocks.map(({ text }) => buildParagraph(text, builder))
@@ -85,11 +85,11 @@ export function buildBlocks(
     return builder.headingOf(style) ?? (level <= 2 && HEADING_TEXT.test(text) ? level : null)
   }
   const build = (block: WordBlock): Node => {
-    if (block.rows) return createNode(NODES.table, {}, buildRows(block.rows, builder))
+    if (block.rows) return createNode(NODES.table, {}, buildWordRows(block.rows, builder))
     const text = block.text.trim()
     const [number, rest] = splitNumber(text)
     const create = (type: string, attrs: Attrs): Node =>
-      withText(createNode(type, { id: builder.newId(), ...attrs }), rest)
+      nodeWithText(createNode(type, { id: builder.newId(), ...attrs }), rest)
     const level = levelOf(block)
     if (level) return create(NODES.heading, level === 1 ? {} : { level })
     if (!sibling || (needsNumber && !block.numbered && number === '')) return buildParagraph(text, builder)
@@ -104,8 +104,8 @@ export function buildBlocks(
   }
   return blocks.flatMap((block, index) => {
     const next = blocks[index + 1]
-    const hasItem = next && !next.rows && !levelOf(next) && !monthsOf(next.text)
-    const months = inSchedule && hasItem && !block.rows ? monthsOf(block.text) : null
+    const hasItem = next && !next.rows && !levelOf(next) && !monthsOfHeadingLine(next.text)
+    const months = inSchedule && hasItem && !block.rows ? monthsOfHeadingLine(block.text) : null
     if (months) needsNumber = false
     sibling = months ? createNode(NODES.monthlyItem, { months }) : build(block)
     opening = months ? { monthHeading: `${block.text.trim()}\n` } : {}

@@ -7,7 +7,7 @@ import { isImage, type Node, ownText } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import type { Printed } from './base.ts'
-import { cellText } from './wordBody.ts'
+import { wordCellText } from './wordBody.ts'
 
 /** `printed` has no line for an image or a blank paragraph, so a comparison never deletes one. */
 export type PlanLines = { body: readonly Node[]; printed: readonly Printed[] }
@@ -41,7 +41,7 @@ function print(node: Node, index: number, number = ''): Printed[] {
       blocks: children.flatMap((child, place) => (child.type === NODES.table ? [] : print(child, place))),
     })),
   )
-  return [{ ...line(rows.flat().map(cellText).join('\t'), index), rows }]
+  return [{ ...line(rows.flat().map(wordCellText).join('\t'), index), rows }]
 }
 
 /** `body` may have other words than the document's own. */

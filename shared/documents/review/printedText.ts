@@ -6,14 +6,14 @@ import type * as Y from 'yjs'
 import type { FieldPlacement } from '#shared/plan/blocks/block.ts'
 import { applyEdit, fieldsIn, isOwnField } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import type { Entry } from '#shared/reading/budget/total.ts'
+import type { BudgetEntry } from '#shared/reading/budget/total.ts'
 import { paragraphEdits } from '#shared/reading/paper/printedNodes.ts'
 import type { RenderedPlan } from '#shared/reading/paper/render.ts'
 import { entriesByBlock } from '#shared/reading/render/printedFields.ts'
 import { runsText } from '#shared/reading/render/walk.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
-import { withText } from '#shared/text/merge/applying/withText.ts'
+import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 import { addTo, type Attrs, idsOf, type Node, ownText } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { holdsWords } from '#shared/text/passages.ts'
@@ -63,7 +63,11 @@ function subjectOf(text: string, { from, to }: TextEdit, starts: readonly number
   return !isOwn && !WORD.test(text.slice(to)) ? 0 : Math.max(0, ...starts.filter((start) => start < from))
 }
 
-function restorationsOf(text: string, edits: readonly TextEdit[], entries: readonly Entry[]): Restoration[] {
+function restorationsOf(
+  text: string,
+  edits: readonly TextEdit[],
+  entries: readonly BudgetEntry[],
+): Restoration[] {
   const starts = entries.map(({ start, quote }) =>
     text.startsWith(quote, start) ? start : text.indexOf(quote),
   )
@@ -89,12 +93,12 @@ export class PrintedText {
 
   /** `plan` is the reading of `stored`. Only `restore` needs it. */
   constructor(stored: Body, edits: PrintEdits = {}, plan?: Plan) {
-    const entries: ReadonlyMap<unknown, Entry[]> | undefined = plan && entriesByBlock(plan)
+    const entries: ReadonlyMap<unknown, BudgetEntry[]> | undefined = plan && entriesByBlock(plan)
     const printed = new Map<Node, Node>()
     for (const [index, { id, node, text }] of leavesOf(stored).entries()) {
       const own = edits[index]
       if (own === undefined) continue
-      printed.set(node, withText(node, own.reduceRight(applyEdit, text)))
+      printed.set(node, nodeWithText(node, own.reduceRight(applyEdit, text)))
       this.originals.set(node.attrs, {
         node,
         restorations: restorationsOf(text, own, entries?.get(id) ?? []),
@@ -136,7 +140,7 @@ export class PrintedText {
       const original = this.originals.get((sources.get(node) ?? node).attrs)?.node
       if (old.has(node)) return orphans.has(node) ? [] : (original ?? node)
       const edits = (placed.get(node) ?? []).toSorted((a, b) => a.from - b.from)
-      const { runs } = withText(original ?? node, edits.reduceRight(applyEdit, ownText(node)))
+      const { runs } = nodeWithText(original ?? node, edits.reduceRight(applyEdit, ownText(node)))
       return { ...node, runs }
     })
   }

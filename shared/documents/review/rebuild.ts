@@ -1,21 +1,21 @@
 /** Builds the body that a pasted text describes. Blocks that came back keep their ids and formatting. */
 import { HEADING_LEVELS } from '#shared/plan/blocks/block.ts'
 import { at, createNode, isImage, type Node, ownText } from '#shared/text/merge/node.ts'
-import { withText } from '#shared/text/merge/applying/withText.ts'
+import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { alignTexts } from './align.ts'
 import type { Printed } from './base.ts'
-import { lineKey, partnersOf, type Unit, withoutSpacing, withPlanNumber } from './lineUnits.ts'
-import { buildBlocks, type Builder, buildRows, monthsOf, splitNumber } from './newBlocks.ts'
+import { comparedLineKey, partnersOf, type Unit, withoutSpacing, withPlanNumber } from './lineUnits.ts'
+import { buildBlocks, type Builder, buildWordRows, monthsOfHeadingLine, splitNumber } from './newBlocks.ts'
 import type { PlanLines } from './planLines.ts'
 import { hashId } from './stamp.ts'
-import { type Placed, withUnprinted } from './unprinted.ts'
-import { cellText, type WordBlock } from './wordBody.ts'
+import { type IndexedNode, withUnprinted } from './unprinted.ts'
+import { wordCellText, type WordBlock } from './wordBody.ts'
 
 /** A link stays only on the words that it was on. */
 function reworded(node: Node, text: string): Node {
   if (withoutSpacing(ownText(node).trim()) === withoutSpacing(text)) return node
-  const runs = withText(node, text).runs.map((run) =>
+  const runs = nodeWithText(node, text).runs.map((run) =>
     run.marks.includes('"link"') && !node.runs.some((old) => old.text === run.text && old.marks === run.marks)
       ? { ...run, marks: '' }
       : run,
@@ -31,7 +31,7 @@ function revisedCell(cell: Node, old: string, text: string): Node {
 
 /** Null if the table came back in another shape. Rows may come and go unless cells are merged. */
 function revisedTable(table: Node, line: Printed, block: WordBlock, builder: Builder): Node | null {
-  const [own = [], rows = []] = [line, block].map((one) => one.rows?.map((cells) => cells.map(cellText)))
+  const [own = [], rows = []] = [line, block].map((one) => one.rows?.map((cells) => cells.map(wordCellText)))
   const isMerged = table.children.some((row) =>
     row.children.some(({ attrs }) => 'rowspan' in attrs || 'colspan' in attrs),
   )
@@ -42,7 +42,7 @@ function revisedTable(table: Node, line: Printed, block: WordBlock, builder: Bui
   const origins = new Map(alignTexts(own.map(String), rows.map(String)).map(([a, b]) => [b, a]))
   const children = rows.flatMap((cells, row) => {
     const origin = isMerged ? row : origins.get(row)
-    if (origin === undefined) return buildRows([block.rows?.[row]?.slice(0, widthOf(row)) ?? []], builder)
+    if (origin === undefined) return buildWordRows([block.rows?.[row]?.slice(0, widthOf(row)) ?? []], builder)
     const old = at(table.children, origin)
     const revise = (cell: Node, column: number): Node =>
       revisedCell(cell, at(at(own, origin), column), at(cells, column))
@@ -56,13 +56,13 @@ function monthReader({ body, printed }: PlanLines): (block: WordBlock) => string
   const ownMonths = new Map(
     printed.flatMap(({ index, text }, place) => {
       const months = body[printed[place + 1]?.index ?? -1]?.attrs['months']
-      return index < 0 && typeof months === 'string' ? [[lineKey(text), months] as const] : []
+      return index < 0 && typeof months === 'string' ? [[comparedLineKey(text), months] as const] : []
     }),
   )
-  const ownLines = new Set(printed.flatMap(({ index, text }) => (index < 0 ? [] : lineKey(text))))
+  const ownLines = new Set(printed.flatMap(({ index, text }) => (index < 0 ? [] : comparedLineKey(text))))
   return ({ text }) =>
-    ownMonths.get(lineKey(text)) ??
-    (ownMonths.size > 0 && !ownLines.has(lineKey(text)) ? monthsOf(text) : null)
+    ownMonths.get(comparedLineKey(text)) ??
+    (ownMonths.size > 0 && !ownLines.has(comparedLineKey(text)) ? monthsOfHeadingLine(text) : null)
 }
 
 /** The same text pasted into the same plan gives the same ids. */
@@ -120,7 +120,7 @@ export function rebuild(
     part !== undefined,
   )
   const oldOf = (block: WordBlock): Node | undefined => body[partners.get(block)?.line.index ?? -1]
-  const placed: Placed[] = []
+  const placed: IndexedNode[] = []
   let months: string | null = null
   let isFirstOfMonth = false
   /** What has come back so far of the last old block, which may have several lines. */

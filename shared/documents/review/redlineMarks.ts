@@ -1,6 +1,6 @@
 /** Where an edited text differs from its original, for drawing in the edited one. */
 import { redlineOf } from '#shared/plan/compare/wordDifference.ts'
-import { alignTexts, changedRanges, gapsOf } from './align.ts'
+import { alignTexts, changedRanges, unpairedRanges } from './align.ts'
 
 /** A place in the edited lines. `removedLines` stood above `line`. */
 export type RedlineMark = {
@@ -36,7 +36,7 @@ function lineByLine(before: readonly string[], after: readonly string[], first: 
   const reworded = pairs.flatMap(([a, b]) =>
     asOneText(before.slice(a, a + 1), after.slice(b, b + 1), first + b),
   )
-  const replaced = gapsOf(pairs, before.length, after.length).flatMap((gap): RedlineMark[] => {
+  const replaced = unpairedRanges(pairs, before.length, after.length).flatMap((gap): RedlineMark[] => {
     const line = first + gap.after[0]
     const gone = before.slice(...gap.before).filter((text) => text.trim() !== '')
     const added = after

@@ -3,8 +3,8 @@ import { endOfWords } from '#shared/plan/fields/fields.ts'
 import { similarity } from '#shared/plan/compare/similarity.ts'
 import { type Node, ownText } from '#shared/text/merge/node.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { type Edit, editsBetween } from '#shared/text/suggestion.ts'
-import { splitClauses } from './align.ts'
+import { type WordingEdit, wordingEditsBetween } from '#shared/text/suggestion.ts'
+import { splitAfterPunctuation } from './align.ts'
 
 /** Puts stored words back into a printed text. The words that a field describes start at `subject`. */
 export type Restoration = TextEdit & { subject: number }
@@ -14,11 +14,11 @@ export const WORD = /[\p{L}\p{N}]/u
 /** A clause that left its place, and a new one that is this much like it, are one clause that moved. */
 const SAME_CLAUSE = 0.6
 
-const growthBefore = (edits: readonly Edit[], offset: number): number =>
+const growthBefore = (edits: readonly WordingEdit[], offset: number): number =>
   edits.reduce((sum, { from, to, insert }) => (to < offset ? sum + insert.length - (to - from) : sum), 0)
 
 /** The new offset of an absent field. Words that were typed at its place come first, up to the end of their clause. */
-function offsetAfter(printed: string, edits: readonly Edit[], offset: number): number {
+function offsetAfter(printed: string, edits: readonly WordingEdit[], offset: number): number {
   const shift = growthBefore(edits, offset)
   const edit = edits.find(({ from, to }) => from <= offset && offset <= to)
   if (edit === undefined) return offset + shift
@@ -33,7 +33,7 @@ function offsetAfter(printed: string, edits: readonly Edit[], offset: number): n
 }
 
 /** The letters and digits of a range that no edit removes. */
-const survivors = (printed: string, edits: readonly Edit[], start: number, end: number): string[] =>
+const survivors = (printed: string, edits: readonly WordingEdit[], start: number, end: number): string[] =>
   printed
     .slice(start, end)
     .split('')
@@ -58,11 +58,11 @@ export type Clause = { leaf: Node; text: string; end: number }
 /** The clauses of a block that its old text does not have. */
 export function newClauses(leaf: Node, old: string): Clause[] {
   let start = 0
-  return splitClauses(ownText(leaf)).flatMap((whole) => {
+  return splitAfterPunctuation(ownText(leaf)).flatMap((whole) => {
     const text = whole.slice(0, endOfWords(whole))
     const end = start + text.length
     start += whole.length
-    return splitClauses(old).includes(whole) ? [] : { leaf, text: text.trim(), end }
+    return splitAfterPunctuation(old).includes(whole) ? [] : { leaf, text: text.trim(), end }
   })
 }
 
@@ -73,13 +73,13 @@ export function relocate(
   leaf: Node | undefined,
   clauses: () => Clause[],
 ): { leaf: Node; edit: TextEdit } | null {
-  const edits = editsBetween(printed, leaf ? ownText(leaf) : '')
+  const edits = wordingEditsBetween(printed, leaf ? ownText(leaf) : '')
   if (to > from) {
     const shift = growthBefore(edits, from)
     const isRetyped = edits.some((edit) => edit.from <= to && from <= edit.to)
     return leaf && !isRetyped ? { leaf, edit: { from: from + shift, to: to + shift, text } } : null
   }
-  const clause = splitClauses(printed.slice(0, from)).at(-1) ?? ''
+  const clause = splitAfterPunctuation(printed.slice(0, from)).at(-1) ?? ''
   const kept = survivors(printed, edits, from - clause.length, from)
   if (kept.length * 2 < survivors(clause, [], 0, clause.length).length) {
     const scored = clauses().map((one) => ({ ...one, score: similarity(one.text, clause.trim()) }))

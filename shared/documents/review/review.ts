@@ -9,13 +9,19 @@ import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { type Leaf, leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { type Node, textOf } from '#shared/text/merge/node.ts'
 import { patchText } from '#shared/text/merge/applying/patchText.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
-import { annexChanges, entryPlace } from './annexChanges.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
+import { annexChanges, annexRowAnchor } from './annexChanges.ts'
 import { type Base, commentDigest, squeeze } from './base.ts'
 import { CurrentText } from './currentText.ts'
 import type { ReviewedFile } from './reviewedFile.ts'
 import { hashId } from './stamp.ts'
-import { isTooLarge, suggestChanges, type Suggested, suggestionKey, suggestionsFor } from './suggest.ts'
+import {
+  exceedsEventSize,
+  suggestChanges,
+  type ReviewSuggestion,
+  suggestionKey,
+  suggestionsFor,
+} from './suggest.ts'
 import { wantedText } from './wantedText.ts'
 import type { WordComment } from './wordComments.ts'
 
@@ -85,10 +91,10 @@ const manualItem = (
 })
 
 /** A change that is too large for an event arrives as a comment. */
-function suggestionItem(id: EventId, suggested: Suggested, source: WordSource): ReviewItem {
+function suggestionItem(id: EventId, suggested: ReviewSuggestion, source: WordSource): ReviewItem {
   const { content, change, contested, passage } = suggested
   const word = { ...source, ...(contested && { contested }) }
-  if (isTooLarge(content)) return manualItem(id, content.anchor, patchText(change), word)
+  if (exceedsEventSize(content)) return manualItem(id, content.anchor, patchText(change), word)
   const body = { kind: 'comment', text: '', ...content, word } as const
   return { kind: 'suggestion', events: [{ id, body }], order: passage }
 }
@@ -148,7 +154,7 @@ function* annexItems(
     const source = editedBy(file, authors)
     if (state.entries.has(id)) yield KNOWN
     else if (texts === undefined)
-      yield manualItem(id, current.locate(...entryPlace(file, row)), { before, after }, source)
+      yield manualItem(id, current.locate(...annexRowAnchor(file, row)), { before, after }, source)
     else {
       const all = suggestionsFor(current, ...texts)
       const own = all.filter(({ content }) => !suggested.has(suggestionKey(content)))
@@ -174,7 +180,7 @@ function* commentItems(file: ReviewedFile, state: PlanState, current: CurrentTex
     const [leaf, words] =
       row === undefined
         ? [leafOf(range && file.comparison.origins.get(range.block)), range]
-        : entryPlace(file, row)
+        : annexRowAnchor(file, row)
     const key = JSON.stringify([leaf?.id, author, squeeze(text)])
     counts.set(key, (counts.get(key) ?? 0) + 1)
     const id = eventId(file.version, key, counts.get(key))
@@ -205,7 +211,7 @@ export function revisionItems(
   doc: Y.Doc,
   state: PlanState,
   wanted: readonly Node[],
-  sourceOf: (change: Change) => WordSource,
+  sourceOf: (change: StoredChange) => WordSource,
 ): ReviewItem[] {
   const current = new CurrentText(doc)
   const open = new Set(listThreads(state.threads).flatMap((one) => (one.resolved ? [] : suggestionKey(one))))

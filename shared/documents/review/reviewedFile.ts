@@ -12,7 +12,7 @@ import { writeBlocks } from '#shared/text/toDoc.ts'
 import { readText } from '#shared/writing/write.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { Base } from './base.ts'
-import { Comparison } from './compare.ts'
+import { ReviewComparison } from './compare.ts'
 import { PrintedText } from './printedText.ts'
 import { hashId, openStamp, SEALED_FORMAT } from './stamp.ts'
 import { WordBody } from './wordBody.ts'
@@ -24,7 +24,7 @@ export type ReviewedFile = {
   /** The reading of the exported text, unless that was printed as typed. */
   reading: ReadText | undefined
   version: string
-  comparison: Comparison
+  comparison: ReviewComparison
   comments: WordComment[]
   /** Who saved the file last, or ''. Untracked edits are attributed to them. */
   savedBy: string
@@ -73,7 +73,7 @@ export function readReviewedFile(
       text,
       reading,
       version,
-      comparison: new Comparison(base, text.body, version, body, styles.headingOf),
+      comparison: new ReviewComparison(base, text.body, version, body, styles.headingOf),
       comments: readComments(xml('comments'), xml('commentsExtended'), body.ranges),
       savedBy: savedBy === 'Gongni' ? '' : savedBy,
       omitted: body.omissions.list(),

@@ -12,23 +12,23 @@ import { withoutListConversions } from '#shared/text/merge/merging/listNumbers.t
 import { at, type Node, ownText } from '#shared/text/merge/node.ts'
 import { patchText, trimCommon } from '#shared/text/merge/applying/patchText.ts'
 import { plainPatch } from '#shared/text/merge/applying/plainPatch.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { type Based, withBase } from '#shared/text/merge/applying/wording.ts'
-import { splitClauses } from './align.ts'
+import { splitAfterPunctuation } from './align.ts'
 import type { CurrentText } from './currentText.ts'
 
 /** A wording where that can express the change, because it is also drawn in the text. */
-type Content = (Based & { suggestion: string }) | { anchor: Anchor; patch: Change }
+type Content = (Based & { suggestion: string }) | { anchor: Anchor; patch: StoredChange }
 
-export type Suggested = {
+export type ReviewSuggestion = {
   content: Content
-  change: Change
+  change: StoredChange
   /** A colleague changed the same words after the source's base was taken. */
   contested: boolean
   passage: number
 }
 
-export const isTooLarge = (content: object): boolean =>
+export const exceedsEventSize = (content: object): boolean =>
   strToU8(JSON.stringify(content)).length > MAX_JSON_BYTES - 16 * 1024
 
 /** Equal for two suggestions of the same thing. */
@@ -36,11 +36,16 @@ export const suggestionKey = (thread: Pick<Thread, 'anchor' | 'suggestion' | 'pa
   JSON.stringify([thread.anchor?.block, thread.anchor?.before, suggestedText(thread)])
 
 /** A suggested wording on the changed clauses; null if they are blank, too long or on several lines. */
-function wordingOf(current: CurrentText, passage: number, text: string, { tasks }: Change): Content | null {
+function wordingOf(
+  current: CurrentText,
+  passage: number,
+  text: string,
+  { tasks }: StoredChange,
+): Content | null {
   const leaf = at(current.leaves, passage)
   const own = leaf.text
-  const clauses = splitClauses(own)
-  const { start, before } = trimCommon(clauses, splitClauses(text))
+  const clauses = splitAfterPunctuation(own)
+  const { start, before } = trimCommon(clauses, splitAfterPunctuation(text))
   // An insertion needs a neighbouring clause to quote.
   const first = before.length === 0 ? Math.max(0, start - 1) : start
   let from = clauses.slice(0, first).join('').length
@@ -55,7 +60,10 @@ function wordingOf(current: CurrentText, passage: number, text: string, { tasks 
 }
 
 /** The first text block that a change alters, or the one above the place of new and moved blocks. */
-function passageOf({ leaves }: CurrentText, { cell, from, to, after, move, places = [] }: Change): number {
+function passageOf(
+  { leaves }: CurrentText,
+  { cell, from, to, after, move, places = [] }: StoredChange,
+): number {
   const [old, now] = [leavesOf(from, cell), leavesOf(to, cell)]
   const { start, before } = trimCommon(old, now, ({ id, text }) => id + text)
   const own = move.length > 0 ? undefined : (before[0] ?? old[start - 1] ?? old[0])
@@ -68,12 +76,12 @@ function passageOf({ leaves }: CurrentText, { cell, from, to, after, move, place
 }
 
 /** False for a change of formats or blank lines only. */
-function isShown(change: Change): boolean {
+function isShown(change: StoredChange): boolean {
   const { before, after } = patchText(plainPatch(change))
   return after.trim() !== (change.move.length > 0 ? '' : before.trim())
 }
 
-function contentOf(current: CurrentText, change: Change, passage: number): Content {
+function contentOf(current: CurrentText, change: StoredChange, passage: number): Content {
   const patch = plainPatch(change)
   const { from, to, move } = patch
   const [now] = to
@@ -84,7 +92,7 @@ function contentOf(current: CurrentText, change: Change, passage: number): Conte
 }
 
 /** Usually one. None if the text has the change already. */
-function suggestionsOf(current: CurrentText, change: Change): Suggested[] {
+function suggestionsOf(current: CurrentText, change: StoredChange): ReviewSuggestion[] {
   const isIntact = leavesOf(change.from, change.cell).every((own) =>
     current.leaves.some(({ id, text }) => id === own.id && text === own.text),
   )
@@ -112,10 +120,10 @@ export function* suggestChanges(
   base: readonly Node[],
   wanted: readonly Node[],
   renames?: Decisions,
-): Generator<{ change: Change; suggestions: Suggested[] }> {
+): Generator<{ change: StoredChange; suggestions: ReviewSuggestion[] }> {
   for (const change of divideByRows(base, withoutListConversions(base, wanted), renames))
     if (isShown(change)) yield { change, suggestions: suggestionsOf(current, change) }
 }
 
-export const suggestionsFor = (...texts: Parameters<typeof suggestChanges>): Suggested[] =>
+export const suggestionsFor = (...texts: Parameters<typeof suggestChanges>): ReviewSuggestion[] =>
   [...suggestChanges(...texts)].flatMap(({ suggestions }) => suggestions)

@@ -4,10 +4,10 @@ import { NODES } from '#shared/text/schema.ts'
 import { isCaption, type PlanLines } from './planLines.ts'
 
 /** A block of the new body. `index` is its place in the old one, unless it is new. */
-export type Placed = { node: Node; index: number | undefined }
+export type IndexedNode = { node: Node; index: number | undefined }
 
 /** Puts back what plain text cannot carry: images, blank lines, and the captions and tables that did not come back. */
-export function withUnprinted({ body, printed }: PlanLines, placed: Placed[]): Node[] {
+export function withUnprinted({ body, printed }: PlanLines, placed: IndexedNode[]): Node[] {
   const lines = new Map(printed.map((line) => [line.index, line]))
   const placeOf = (index: number): number => placed.findIndex((one) => one.index === index)
   /** The block itself or, if it is gone, the one most like it. */

@@ -6,10 +6,10 @@ import { similarity } from '#shared/plan/compare/similarity.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { type Node, ownText } from '#shared/text/merge/node.ts'
 import { trimCommon } from '#shared/text/merge/applying/patchText.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
-import { withText } from '#shared/text/merge/applying/withText.ts'
-import type { Edit } from './compare.ts'
-import { lineKey } from './lineUnits.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
+import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
+import type { ReviewEdit } from './compare.ts'
+import { comparedLineKey } from './lineUnits.ts'
 import { pick } from './newBlocks.ts'
 import type { PrintedText } from './printedText.ts'
 
@@ -23,13 +23,13 @@ function moved(old: Node, added: Node): Node {
   const { months: _months, monthHeading: _heading, list: _list, listItem: _item, ...own } = old.attrs
   const ids = pick(old.attrs, 'id', ...('listItem' in added.attrs ? ['listItem'] : []))
   const attrs = { ...(old.type === added.type && own), ...added.attrs, ...ids }
-  return { ...withText(old, ownText(added)), type: added.type, attrs }
+  return { ...nodeWithText(old, ownText(added)), type: added.type, attrs }
 }
 
 /** Word has a move as a deletion and an insertion. Maps each such new block to the one that it is. */
-function findMoves(base: Body, edits: readonly Edit[]): Map<Node, Node> {
+function findMoves(base: Body, edits: readonly ReviewEdit[]): Map<Node, Node> {
   const lines = (nodes: Body): { node: Node; key: string }[] =>
-    nodes.map((node) => ({ node, key: lineKey(ownText(node)) })).filter(({ key }) => key !== '')
+    nodes.map((node) => ({ node, key: comparedLineKey(ownText(node)) })).filter(({ key }) => key !== '')
   const own = edits.filter(({ path, reworded }) => path.length === 0 && !reworded)
   const deleted = lines(own.flatMap(({ from, to }) => base.slice(from, to)))
   const moves = new Map<Node, Node>()
@@ -47,7 +47,7 @@ function spansOf({
   to,
   cell,
   move,
-}: Pick<Change, 'cell' | 'move'> & Record<'from' | 'to', Body>): Map<unknown, [number, number]> {
+}: Pick<StoredChange, 'cell' | 'move'> & Record<'from' | 'to', Body>): Map<unknown, [number, number]> {
   const [old, now] = [from, to].map((nodes) => Map.groupBy(leavesOf(nodes, cell), ({ id }) => id))
   const spans = new Map<unknown, [number, number]>()
   for (const id of [...(old?.keys() ?? []), ...(now?.keys() ?? [])]) {
@@ -62,14 +62,14 @@ function spansOf({
 /** `edits` are those of the printed words. The result has the stored ones. */
 export function wantedText(
   text: PrintedText,
-  edits: readonly Edit[],
-): { body: Body; editsOf: (change: Change) => Edit[] } {
+  edits: readonly ReviewEdit[],
+): { body: Body; editsOf: (change: StoredChange) => ReviewEdit[] } {
   const base = text.body
   const moves = findMoves(base, edits)
-  const parentOf = ({ path }: Edit): Node | undefined =>
+  const parentOf = ({ path }: ReviewEdit): Node | undefined =>
     path.reduce<Node | undefined>((parent, index) => (parent?.children ?? base)[index], undefined)
-  const siblingsOf = (edit: Edit): Body => parentOf(edit)?.children ?? base
-  const nodesOf = ({ nodes }: Edit): Body => nodes.map((node) => moves.get(node) ?? node)
+  const siblingsOf = (edit: ReviewEdit): Body => parentOf(edit)?.children ?? base
+  const nodesOf = ({ nodes }: ReviewEdit): Body => nodes.map((node) => moves.get(node) ?? node)
   const bySiblings = Map.groupBy(edits, siblingsOf)
   const revise = (nodes: Body): Body =>
     (bySiblings.get(nodes) ?? [])
@@ -88,7 +88,7 @@ export function wantedText(
       spans: spansOf({ from, to, cell: typeof id === 'string' ? id : null, move: [] }),
     }
   })
-  const editsOf = (change: Change): Edit[] => {
+  const editsOf = (change: StoredChange): ReviewEdit[] => {
     const own = [...spansOf(change)]
     const near = touched.filter(({ spans }) => own.some(([id]) => spans.has(id)))
     const overlapping = near.filter(({ spans }) =>

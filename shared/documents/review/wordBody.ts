@@ -1,6 +1,11 @@
 /** A Word body as the review compares it: plain text with its authors and comments, without automatic numbers. */
 import { readBody } from '#shared/reading/inputs/docx/body.ts'
-import type { BodyBlock, Paragraph, Piece, TextPiece } from '#shared/reading/inputs/docx/bodyTree.ts'
+import type {
+  BodyBlock,
+  WordParagraph,
+  ParagraphPiece,
+  TextPiece,
+} from '#shared/reading/inputs/docx/bodyTree.ts'
 import type { Styles } from '#shared/reading/inputs/docx/styles.ts'
 import { Omissions } from '#shared/reading/inputs/omissions.ts'
 
@@ -23,7 +28,7 @@ const MAX_OPEN_RANGES = 200
 
 export const textBlock = (text = ''): WordBlock => ({ text, style: '', numbered: false, revisions: [] })
 
-export const cellText = ({ blocks }: { blocks: readonly { text: string }[] }): string =>
+export const wordCellText = ({ blocks }: { blocks: readonly { text: string }[] }): string =>
   blocks.map(({ text }) => text.trim()).join('\n')
 
 /** A table of plain text, in which a line break separates a cell's paragraphs. */
@@ -33,7 +38,7 @@ export function tableBlock(texts: readonly (readonly string[])[]): WordBlock {
   const rows = texts.map((row) =>
     row.map((text) => ({ blocks: paragraphs(text), span: 1, continues: false })),
   )
-  return { ...textBlock(rows.flat().map(cellText).join('\t')), rows }
+  return { ...textBlock(rows.flat().map(wordCellText).join('\t')), rows }
 }
 
 export class WordBody {
@@ -46,7 +51,7 @@ export class WordBody {
   images = 0
   private readonly wasStruck: string | undefined
   private readonly openRanges = new Map<string, CommentRange>()
-  private readonly read = new Map<Paragraph, WordBlock>()
+  private readonly read = new Map<WordParagraph, WordBlock>()
   private block = textBlock()
 
   /** Reviewers also delete by striking through: struck text counts as deleted unless it is in `wasStruck`. */
@@ -57,7 +62,7 @@ export class WordBody {
     this.blocks = this.convert(blocks)
   }
 
-  private readParagraph(paragraph: Paragraph): void {
+  private readParagraph(paragraph: WordParagraph): void {
     const { block } = this
     const { pieces, isBoxed, style, number } = paragraph
     for (const piece of pieces) {
@@ -73,7 +78,7 @@ export class WordBody {
     this.block = textBlock()
   }
 
-  private readPiece(piece: Piece): void {
+  private readPiece(piece: ParagraphPiece): void {
     if (piece.kind === 'text') this.write(piece)
     else if (piece.kind === 'picture') this.images++
     else if (piece.kind === 'comment' && piece.edge === 'end') this.openRanges.delete(piece.id)
@@ -112,7 +117,7 @@ export class WordBody {
           continues: cell.isBelow,
         })),
       )
-      return { ...textBlock(), text: rows.flat().map(cellText).join('\t'), rows }
+      return { ...textBlock(), text: rows.flat().map(wordCellText).join('\t'), rows }
     })
   }
 }

@@ -5,10 +5,10 @@
 import { fieldName } from '#shared/reading/inputs/docx/looks.ts'
 import { characterOf } from '#shared/reading/inputs/docx/runContent.ts'
 import { changesReading, DARK_THEME_COLOURS, disguises, isPale, SYMBOL_FONT } from './formatting.ts'
-import { descendants, valuesOf, type XmlNode } from './xmlTree.ts'
+import { descendants, valAttributes, type XmlNode } from './xmlTree.ts'
 
 /** `formatting` may hide or distort text. `objects` show something that is not in the text. */
-export type Obstacle = 'formatting' | 'objects'
+export type AuditObstacle = 'formatting' | 'objects'
 
 const MARKERS = 'bookmarkStart bookmarkEnd commentRangeStart commentRangeEnd permStart permEnd proofErr sdt'
 const BLOCKS = `p tbl ${MARKERS}`
@@ -84,7 +84,7 @@ const isDarkFill = (node: XmlNode): boolean =>
   descendants(node)
     .map(({ name }) => name)
     .join() === 'textFill,solidFill,schemeClr' &&
-  valuesOf(descendants(node), /Clr$/u).every((colour) => DARK_THEME_COLOURS.test(colour))
+  valAttributes(descendants(node), /Clr$/u).every((colour) => DARK_THEME_COLOURS.test(colour))
 
 const isSpoofed = ({ foreign }: XmlNode): boolean => foreign.some((name) => READ_ATTRIBUTES.test(name))
 
@@ -106,12 +106,12 @@ function isPlainFormat(node: XmlNode, parent: string, isDefinition: boolean): bo
   if (name === 'rPr' && children.some((child) => child.isWord && child.children.length > 0)) return false
   if (isDefinition && changesReading(name, attributes)) return false
   // A bullet's font does not apply to the text.
-  const isBullet = name === 'lvl' && valuesOf(children, /^numFmt$/u)[0] === 'bullet'
+  const isBullet = name === 'lvl' && valAttributes(children, /^numFmt$/u)[0] === 'bullet'
   const owner = name === 'rPr' ? parent : isBullet ? 'bullet' : name
   return children.every((child) => isPlainFormat(child, owner, isDefinition))
 }
 
-function auditNode(node: XmlNode, parent: string): Obstacle | null {
+function auditNode(node: XmlNode, parent: string): AuditObstacle | null {
   const { name, children } = node
   if (name === 'drawing') return node.isWord && isPlainPicture(node) ? null : 'objects'
   if (PROPERTIES.test(name) || name === 'background')
@@ -146,7 +146,7 @@ function hasOnlyFields(root: XmlNode, allowed: readonly string[]): boolean {
 }
 
 /** The body, a header or a footer. */
-export const auditContent = (root: XmlNode, fields: readonly string[]): Obstacle | null =>
+export const auditContent = (root: XmlNode, fields: readonly string[]): AuditObstacle | null =>
   auditNode(root, '') ?? (hasOnlyFields(root, fields) ? null : 'objects')
 
 const keyOf = ({ name, attributes }: XmlNode): string =>
@@ -159,15 +159,15 @@ function usedDefinitions(definitions: readonly XmlNode[], content: readonly XmlN
   const used = new Set(
     definitions.filter(({ name, attributes }) => name === 'docDefaults' || 'default' in attributes),
   )
-  const follow = (root: XmlNode): void => {
+  const addReferenced = (root: XmlNode): void => {
     for (const { name, attributes } of descendants(root)) {
       const kind = /^(?:pStyle|rStyle|tblStyle|basedOn)$/u.test(name) ? 'style' : name.replace(/Id$/u, '')
       const named = kind === name ? undefined : byKey.get(`${kind} ${attributes['val']}`)
       if (named) used.add(named)
     }
   }
-  content.forEach(follow)
-  for (const definition of used) follow(definition)
+  content.forEach(addReferenced)
+  for (const definition of used) addReferenced(definition)
   return [...used]
 }
 
@@ -185,7 +185,7 @@ function hasPlainFonts({ fontTable, theme, settings }: Definitions): boolean {
     .map((one) => one.attributes['typeface'] ?? '')
   const substitutes = fonts
     .filter(({ attributes }) => !SYMBOL_FONT.test(attributes['name'] ?? ''))
-    .flatMap((font) => valuesOf(font.children, /^altName$/u))
+    .flatMap((font) => valAttributes(font.children, /^altName$/u))
   return (
     ![...faces, ...substitutes].some((name) => SYMBOL_FONT.test(name)) &&
     !colours.some(({ attributes }) => isPale(attributes['lastClr'] ?? attributes['val'])) &&
@@ -198,7 +198,7 @@ export const embedsFont = ({ fontTable }: Definitions): boolean =>
   fontTable !== undefined && descendants(fontTable).some(({ name }) => name.startsWith('embed'))
 
 /** The styles, lists and fonts that `content` uses. */
-export function auditDefinitions(parts: Definitions, content: readonly XmlNode[]): Obstacle | null {
+export function auditDefinitions(parts: Definitions, content: readonly XmlNode[]): AuditObstacle | null {
   const all = [parts.styles, parts.numbering].flatMap((root) => root?.children ?? [])
   const used = usedDefinitions(
     all.filter(({ name }) => name !== 'latentStyles'),

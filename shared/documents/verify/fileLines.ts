@@ -1,4 +1,8 @@
-import { type BodyBlock, isDeleted, type Paragraph } from '#shared/reading/inputs/docx/bodyTree.ts'
+import {
+  type BodyBlock,
+  isTrackedDeletion,
+  type WordParagraph,
+} from '#shared/reading/inputs/docx/bodyTree.ts'
 import { listOf, type Numbering } from '#shared/reading/inputs/docx/numbering.ts'
 import type { Styles } from '#shared/reading/inputs/docx/styles.ts'
 import { pictureLine, rowLines, styled, tidy } from './lines.ts'
@@ -20,7 +24,8 @@ export class FileLines {
 
   of(blocks: readonly BodyBlock[]): string[] {
     return blocks.flatMap((block) => {
-      if (block.kind === 'paragraph') return [tidy(this.numberOf(block) + textOf(block))].filter(Boolean)
+      if (block.kind === 'paragraph')
+        return [tidy(this.numberOf(block) + wordParagraphText(block))].filter(Boolean)
       return block.rows.flatMap(({ before, cells }) =>
         rowLines([
           ...Array.from({ length: before }, () => ({ lines: [], columns: 1, isBelow: false })),
@@ -31,7 +36,7 @@ export class FileLines {
     })
   }
 
-  numberOf(paragraph: Paragraph): string {
+  numberOf(paragraph: WordParagraph): string {
     const list = listOf(paragraph, this.styles)
     if (list === null) return ''
     const { text, isSpaced, isExact } = this.numbering.next(list)
@@ -41,13 +46,13 @@ export class FileLines {
 }
 
 /** `without` names the fields whose figures are left out. */
-export const textOf = ({ pieces }: Paragraph, without: readonly string[] = []): string =>
+export const wordParagraphText = ({ pieces }: WordParagraph, without: readonly string[] = []): string =>
   pieces
     .map((piece) => {
       if (piece.kind === 'picture') return pictureLine(piece.image?.file ?? '')
       if (piece.kind === 'pageBreak') return ' '
       if (piece.kind === 'object') return piece.text
-      if (piece.kind !== 'text' || piece.omitted === 'hidden' || isDeleted(piece)) return ''
+      if (piece.kind !== 'text' || piece.omitted === 'hidden' || isTrackedDeletion(piece)) return ''
       return without.includes(piece.field) && /^\d*$/u.test(piece.text)
         ? ' '
         : styled(piece.text, piece.omitted === 'struck', piece.script)

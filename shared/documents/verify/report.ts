@@ -1,7 +1,7 @@
 /** A Word file's verdict in words, for the command line and the page. */
 import type { Plan } from '#shared/plan/plan.ts'
 import { CORRECTION_WORDS } from '#shared/record/adoption/explainCorrections.ts'
-import type { DocxVerdict, Passage, Place, Reason } from './verifyDocx.ts'
+import type { DocxVerdict, DifferingPassage, DocumentRegion, UnverifiedReason } from './verifyDocx.ts'
 
 const SIMPLIFIED = {
   same: '一致：这份文件的正文，就是该校验码对应的正文。',
@@ -23,7 +23,7 @@ const SIMPLIFIED = {
     'embedded-font':
       '文件里嵌入了字体，共拟无法确认它显示出来的字。WPS 保存时可能自动嵌入，这不表示文件被改过。请在“选项”里取消“将字体嵌入文件”，另存一份，核对并阅读那一份；或向工会索取共拟导出的原件。',
     objects: '文件里有无法比对的内容，如浮动的图形、印章、水印或会自动更新的文字。请向工会重新索取。',
-  } satisfies Record<Reason, string>,
+  } satisfies Record<UnverifiedReason, string>,
   places: {
     text: '正文',
     tracked: '修订中删去的文字',
@@ -32,7 +32,7 @@ const SIMPLIFIED = {
     header: '页眉',
     footer: '页脚',
     note: '脚注或尾注',
-  } satisfies Record<Place, string>,
+  } satisfies Record<DocumentRegion, string>,
   adopted: '原文',
   found: '这份文件',
   nothing: '（无）',
@@ -140,7 +140,7 @@ const MAX_PASSAGE_LENGTH = 5_000
 const shortened = (text: string): string =>
   text.length > MAX_PASSAGE_LENGTH ? `${text.slice(0, MAX_PASSAGE_LENGTH).toWellFormed()}…` : text
 
-export type DocxReport = { answer: string; passages: Passage[]; notes: string[] }
+export type DocxReport = { answer: string; passages: DifferingPassage[]; notes: string[] }
 
 /** Without a code, it repeats nothing from the file that could pass for confirmed. */
 export function reportDocx(verdict: DocxVerdict, lang: Plan['lang']): DocxReport {

@@ -1,31 +1,36 @@
 /** Compares what a reader sees in an adopted Word file with the frozen plan that the file carries. */
 import { type Decoder, strictly, UnreadableFile } from '#shared/reading/inputs/decode.ts'
 import { readBody } from '#shared/reading/inputs/docx/body.ts'
-import { type Body, isDeleted, type Paragraph, textPieces } from '#shared/reading/inputs/docx/bodyTree.ts'
+import {
+  type WordBodyTree,
+  isTrackedDeletion,
+  type WordParagraph,
+  textPieces,
+} from '#shared/reading/inputs/docx/bodyTree.ts'
 import { isZip } from '#shared/reading/inputs/docx/docx.ts'
 import { numberingOf } from '#shared/reading/inputs/docx/numbering.ts'
-import { isTooLarge, OfficePackage } from '#shared/reading/inputs/docx/parts.ts'
+import { exceedsImportLimit, OfficePackage } from '#shared/reading/inputs/docx/parts.ts'
 import { Pictures } from '#shared/reading/inputs/docx/pictures.ts'
 import { readStamps } from '#shared/reading/inputs/docx/stamp.ts'
 import { stylesOf } from '#shared/reading/inputs/docx/styles.ts'
 import { VOID_NOTE } from '#shared/reading/inputs/exportMarks.ts'
 import { Omissions } from '#shared/reading/inputs/omissions.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
-import { codeOf, matchesCode } from '#shared/record/adoption/code.ts'
+import { checkCodeOf, matchesCode } from '#shared/record/adoption/code.ts'
 import { codeLine } from '../export/adoption.ts'
-import { alignTexts, gapsOf } from '../review/align.ts'
+import { alignTexts, unpairedRanges } from '../review/align.ts'
 import { type AdoptedPart, readAdoptedPart } from './adoptedPart.ts'
-import { auditContent, auditDefinitions, embedsFont, type Obstacle } from './audit.ts'
-import { FileLines, textOf } from './fileLines.ts'
+import { auditContent, auditDefinitions, embedsFont, type AuditObstacle } from './audit.ts'
+import { FileLines, wordParagraphText } from './fileLines.ts'
 import { shownLine, tidy } from './lines.ts'
-import { planLines } from './planLines.ts'
+import { adoptedFileLines } from './adoptedFileLines.ts'
 import { parseTree } from './xmlTree.ts'
 
-export type Place = 'text' | 'tracked' | 'hidden' | 'textbox' | 'header' | 'footer' | 'note'
+export type DocumentRegion = 'text' | 'tracked' | 'hidden' | 'textbox' | 'header' | 'footer' | 'note'
 /** `adopted` is empty for an addition, and `found` for a deletion. */
-export type Passage = { place: Place; adopted: string; found: string }
-export type Reason =
-  | Obstacle
+export type DifferingPassage = { place: DocumentRegion; adopted: string; found: string }
+export type UnverifiedReason =
+  | AuditObstacle
   | 'not-docx'
   | 'too-large'
   | 'damaged'
@@ -46,22 +51,22 @@ export type DocxVerdict =
       /** The file itself says that its adoption is void. */
       isVoid?: true
     }
-  | { answer: 'differs'; codeChecked: boolean; passages: Passage[] }
-  | { answer: 'uncheckable'; reason: Reason }
+  | { answer: 'differs'; codeChecked: boolean; passages: DifferingPassage[] }
+  | { answer: 'uncheckable'; reason: UnverifiedReason }
 
 const PAGE_FIELDS = ['PAGE', 'NUMPAGES']
 const AROUND_PAGE_NUMBER = /^[\s第共页頁/，,—–-]*$/u
 const SINGLE_PARTS = ['styles', 'numbering', 'fontTable', 'theme', 'settings'] as const
 
-const uncheckable = (reason: Reason): DocxVerdict => ({ answer: 'uncheckable', reason })
+const uncheckable = (reason: UnverifiedReason): DocxVerdict => ({ answer: 'uncheckable', reason })
 
 const show = (lines: readonly string[], [from, to]: number[]): string =>
   lines.slice(from, to).map(shownLine).join('\n')
 
-function compareLines(adopted: readonly string[], found: readonly string[]): Passage[] {
+function compareLines(adopted: readonly string[], found: readonly string[]): DifferingPassage[] {
   const pairs = alignTexts(adopted, found)
   const ranges = [
-    ...gapsOf(pairs, adopted.length, found.length),
+    ...unpairedRanges(pairs, adopted.length, found.length),
     ...pairs.flatMap(([a, b]) => (adopted[a] === found[b] ? [] : { before: [a, a + 1], after: [b, b + 1] })),
   ]
   return ranges
@@ -73,23 +78,23 @@ function compareLines(adopted: readonly string[], found: readonly string[]): Pas
     }))
 }
 
-const additions = (place: Place, texts: readonly string[]): Passage[] =>
+const additions = (place: DocumentRegion, texts: readonly string[]): DifferingPassage[] =>
   [...new Set(texts.map((text) => shownLine(tidy(text))))]
     .filter(Boolean)
     .map((found) => ({ place, adopted: '', found }))
 
-const textWhere = (paragraph: Paragraph, isWanted: typeof isDeleted): string =>
+const textWhere = (paragraph: WordParagraph, isWanted: typeof isTrackedDeletion): string =>
   textPieces(paragraph)
     .filter(isWanted)
     .map(({ text }) => text)
     .join('')
 
 /** Words in the body that are not among its lines, and that a reader sees or can switch on. */
-function besideText({ paragraphs }: Body): Passage[] {
+function besideText({ paragraphs }: WordBodyTree): DifferingPassage[] {
   return [
     ...additions(
       'tracked',
-      paragraphs.map((one) => textWhere(one, isDeleted)),
+      paragraphs.map((one) => textWhere(one, isTrackedDeletion)),
     ),
     ...additions(
       'hidden',
@@ -97,7 +102,7 @@ function besideText({ paragraphs }: Body): Passage[] {
     ),
     ...additions(
       'textbox',
-      paragraphs.filter(({ isBoxed }) => isBoxed).map((one) => textOf(one)),
+      paragraphs.filter(({ isBoxed }) => isBoxed).map((one) => wordParagraphText(one)),
     ),
   ]
 }
@@ -114,11 +119,13 @@ function compare(parts: OfficePackage, adopted: AdoptedPart, codeChecked: boolea
   const lines = new FileLines(styles, numberingOf(xmlOf('numbering')[0] ?? null, styles.listOf))
   const found = lines.of(body.blocks)
   const { document } = adopted.frozen
-  const code = tidy(codeLine(codeOf(adopted.fingerprint), document.lang))
-  const paragraphsOf = (...kinds: string[]): Paragraph[] =>
+  const code = tidy(codeLine(checkCodeOf(adopted.fingerprint), document.lang))
+  const paragraphsOf = (...kinds: string[]): WordParagraph[] =>
     kinds.flatMap(xmlOf).flatMap((part) => readBody(part, { styles }).paragraphs)
-  const inMargin = (kind: 'header' | 'footer'): Passage[] => {
-    const texts = paragraphsOf(kind).map((one) => tidy(lines.numberOf(one) + textOf(one, PAGE_FIELDS)))
+  const inMargin = (kind: 'header' | 'footer'): DifferingPassage[] => {
+    const texts = paragraphsOf(kind).map((one) =>
+      tidy(lines.numberOf(one) + wordParagraphText(one, PAGE_FIELDS)),
+    )
     const others = texts.filter((text) => !AROUND_PAGE_NUMBER.test(text.replace(code, '')))
     return additions(
       kind,
@@ -126,13 +133,13 @@ function compare(parts: OfficePackage, adopted: AdoptedPart, codeChecked: boolea
     )
   }
   const passages = [
-    ...compareLines(planLines(adopted, new Set(found)), found),
+    ...compareLines(adoptedFileLines(adopted, new Set(found)), found),
     ...besideText(body),
     ...inMargin('header'),
     ...inMargin('footer'),
     ...additions(
       'note',
-      paragraphsOf('footnotes', 'endnotes').map((one) => textOf(one)),
+      paragraphsOf('footnotes', 'endnotes').map((one) => wordParagraphText(one)),
     ),
   ]
   if (passages.length > 0) return { answer: 'differs', codeChecked, passages }
@@ -148,7 +155,7 @@ function compare(parts: OfficePackage, adopted: AdoptedPart, codeChecked: boolea
     auditDefinitions(Object.fromEntries(definitions), [text, ...margins]),
     lines.isExact ? null : 'formatting',
     parts.hasMacros() ? 'objects' : null,
-  ].find(Boolean) as Obstacle | undefined
+  ].find(Boolean) as AuditObstacle | undefined
   if (obstacle) return uncheckable(obstacle)
   if (embedsFont(Object.fromEntries(definitions))) return uncheckable('embedded-font')
   const hasComments = paragraphsOf('comments').length > 0
@@ -160,7 +167,7 @@ function compare(parts: OfficePackage, adopted: AdoptedPart, codeChecked: boolea
 /** Never throws for what a file holds. `code` must come from a source other than the file. */
 export function verifyDocx(bytes: Uint8Array, TextDecoder: Decoder, code?: string): DocxVerdict {
   if (!isZip(bytes)) return uncheckable('not-docx')
-  if (isTooLarge(bytes)) return uncheckable('too-large')
+  if (exceedsImportLimit(bytes)) return uncheckable('too-large')
   try {
     const parts = new OfficePackage(bytes, strictly(TextDecoder))
     if (!parts.mainPart().startsWith('word/') || !parts.files.has(parts.mainPart()))

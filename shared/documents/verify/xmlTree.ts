@@ -55,5 +55,5 @@ export function descendants(node: XmlNode, found: XmlNode[] = []): XmlNode[] {
   return found
 }
 
-export const valuesOf = (nodes: readonly XmlNode[], name: RegExp): string[] =>
+export const valAttributes = (nodes: readonly XmlNode[], name: RegExp): string[] =>
   nodes.flatMap((node) => (name.test(node.name) ? (node.attributes['val'] ?? []) : []))

@@ -5,11 +5,12 @@
 export const TOTAL_SHARES = 1_000
 export const STORED_WIDTHS = /^[1-9]\d{0,3}(?:,[1-9]\d{0,3}){0,99}$/u
 
-export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
+export const plainSum = (values: readonly number[]): number =>
+  values.reduce((total, value) => total + value, 0)
 
 /** Widths in any unit as whole shares. */
 export function toShares(widths: readonly number[]): number[] {
-  const total = sum(widths)
+  const total = plainSum(widths)
   return widths.map((width) => Math.max(1, Math.round((width * TOTAL_SHARES) / total)))
 }
 
@@ -29,7 +30,7 @@ export function storedShares(
     if (widths?.length === columnSpan)
       for (const [at, width] of widths.entries()) if (!known.has(column + at)) known.set(column + at, width)
   if (known.size === 0) return null
-  const average = sum([...known.values()]) / known.size
+  const average = plainSum([...known.values()]) / known.size
   return toShares(Array.from({ length: columns }, (_, column) => known.get(column) ?? average))
 }
 
@@ -54,7 +55,7 @@ export function contentShares(
     remaining -= Math.min(width, limit)
   }
   // Among the long columns, more text gets more room, but less than in proportion.
-  const weight = sum(wanted.filter((width) => width > limit).map(Math.sqrt))
+  const weight = plainSum(wanted.filter((width) => width > limit).map(Math.sqrt))
   const room = limit * wanted.filter((width) => width > limit).length
   const long = (width: number): number =>
     Math.max(Math.min(limit, MIN_EMS + MARGIN_EMS), (room * Math.sqrt(width)) / weight)

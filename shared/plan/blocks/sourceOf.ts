@@ -3,11 +3,11 @@ import { blockLabels } from '../numbering/numbering.ts'
 
 /** The source text of blocks: what was imported, or what would be printed for what was written here. */
 export function sourceOf(front: Front, blocks: readonly Block[]): string {
-  return partsOf(front, blocks).join('')
+  return sourceOfEachBlock(front, blocks).join('')
 }
 
 /** The source characters of each block. */
-export function partsOf(front: Front, blocks: readonly Block[]): string[] {
+export function sourceOfEachBlock(front: Front, blocks: readonly Block[]): string[] {
   const labels = blockLabels(front, blocks)
   return blocks.map(
     (block, index) => `${headOf(block, index, labels[index])}${block.text}${block.tail ?? ''}`,

@@ -7,16 +7,16 @@ import type { Month, Plan } from '../plan.ts'
  * platform's Chinese calendar: that one was off by a day in 2027 and 2030 when measured. Public holidays and 调休
  * are announced year by year and are left out.
  */
-export const FESTIVALS = {
+export const LUNAR_FESTIVALS = {
   spring: { date: [1, 1], names: /春节|春節/u },
   lantern: { date: [1, 15], names: /元宵/u },
   dragonBoat: { date: [5, 5], names: /端午/u },
   midAutumn: { date: [8, 15], names: /中秋/u },
   doubleNinth: { date: [9, 9], names: /重阳|重陽/u },
 } as const
-export type LunarFestival = keyof typeof FESTIVALS
+export type LunarFestival = keyof typeof LUNAR_FESTIVALS
 
-const ALL = Object.keys(FESTIVALS) as LunarFestival[]
+const ALL = Object.keys(LUNAR_FESTIVALS) as LunarFestival[]
 
 /** The table ends here. */
 const YEARS = { first: 1900, last: 2099 } as const
@@ -32,7 +32,7 @@ export function solarDate(year: number, lunar: readonly [number, number]): strin
 }
 
 function dateOf(festival: LunarFestival, year: number): LunarDate | null {
-  const [, month, day] = solarDate(year, FESTIVALS[festival].date)?.split('-').map(Number) ?? []
+  const [, month, day] = solarDate(year, LUNAR_FESTIVALS[festival].date)?.split('-').map(Number) ?? []
   return month === undefined || day === undefined ? null : { festival, year, month, day }
 }
 
@@ -42,13 +42,13 @@ export const lunarDates = (year: number): LunarDate[] =>
 
 export const lunarFestivalsIn = (text: string): { festival: LunarFestival; name: string }[] =>
   ALL.flatMap((festival) => {
-    const name = FESTIVALS[festival].names.exec(text)?.[0]
+    const name = LUNAR_FESTIVALS[festival].names.exec(text)?.[0]
     return name === undefined ? [] : { festival, name }
   })
 
 /** The months in which the lunar festivals that these words name fall in a plan's period, as far as that is known. */
 export function lunarMonths(words: string, { from, to }: Plan['period']): Month[] {
-  const named = ALL.filter((festival) => FESTIVALS[festival].names.test(words))
+  const named = ALL.filter((festival) => LUNAR_FESTIVALS[festival].names.test(words))
   if (from === null || to === null) return []
   const months = named.flatMap((festival): Month[] => {
     for (let year = Number(from.slice(0, 4)); year <= Number(to.slice(0, 4)); year++) {

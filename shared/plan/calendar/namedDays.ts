@@ -1,8 +1,8 @@
 /** The days that a monthly, quarterly or half-yearly item names: 每月5日、20日, 每季度最后一个工作日. */
-import { narrow, valueOf } from '../numbering/numerals.ts'
+import { narrow, numeralValue } from '../numbering/numerals.ts'
 import type { Every, MonthlyItem } from '../plan.ts'
 import { daysInMonth, type MonthIndex, weekdayOf } from './days.ts'
-import { NUMERAL, PART_DAYS } from './spans.ts'
+import { DATE_NUMERAL, PART_DAYS } from './spans.ts'
 
 /** `in` gives its first and last day in a month, or null if the month has none, such as a fifth Friday. */
 type NamedDay = { isFromEnd: boolean; in: (month: MonthIndex) => readonly [number, number] | null }
@@ -19,9 +19,9 @@ export const MONTH_INTERVALS: Partial<Record<Every, number>> = {
 
 const WEEKDAYS = '一二三四五六日'
 const AND = '(?:以及|[、和及与/&])'
-const ORDINAL = `(?:(?:倒数)?第${NUMERAL}个?|最后一?个?|首个)`
+const ORDINAL = `(?:(?:倒数)?第${DATE_NUMERAL}个?|最后一?个?|首个)`
 /** 第一、三个, 第一个和最后一个. */
-const ORDINALS = `(${ORDINAL}(?:${AND}(?:${ORDINAL}|${NUMERAL}个?))*)`
+const ORDINALS = `(${ORDINAL}(?:${AND}(?:${ORDINAL}|${DATE_NUMERAL}个?))*)`
 const WEEKDAY = `[${WEEKDAYS}天](?![次期场回个])`
 
 const SPELLINGS: readonly [RegExp, string][] = [
@@ -58,11 +58,11 @@ const plain = (text: string): string =>
 /** 第二 is 2, 最后 is -1 and 倒数第二 is -2. */
 const numbersOf = (list: string): number[] =>
   list.split(new RegExp(AND, 'u')).map((one) => {
-    const value = valueOf(new RegExp(NUMERAL, 'u').exec(one)?.[0] ?? '一') ?? 0
+    const value = numeralValue(new RegExp(DATE_NUMERAL, 'u').exec(one)?.[0] ?? '一') ?? 0
     return /最后|倒数|末/u.test(one) ? -value : value
   })
 
-export const daysOf = (month: MonthIndex, weekdays: readonly number[]): number[] =>
+export const daysOnWeekdays = (month: MonthIndex, weekdays: readonly number[]): number[] =>
   Array.from({ length: daysInMonth(month) }, (_, index) => index + 1).filter((day) =>
     weekdays.includes(weekdayOf({ month, day })),
   )
@@ -70,7 +70,7 @@ export const daysOf = (month: MonthIndex, weekdays: readonly number[]): number[]
 const nth = (number: number, weekdays: readonly number[]): NamedDay => ({
   isFromEnd: number < 0,
   in: (month) => {
-    const day = daysOf(month, weekdays).at(number < 0 ? number : number - 1)
+    const day = daysOnWeekdays(month, weekdays).at(number < 0 ? number : number - 1)
     return day === undefined ? null : [day, day]
   },
 })
@@ -100,7 +100,7 @@ const FORMS: readonly [string, (first: string, second: string) => NamedDay[]][] 
       ),
   ],
   [`${ORDINALS}工作日`, (ordinals) => numbersOf(ordinals).map((number) => nth(number, WORKDAYS))],
-  [`(${NUMERAL})个工作日[内前]`, (count) => numbersOf(count).map((number) => nth(number, WORKDAYS))],
+  [`(${DATE_NUMERAL})个工作日[内前]`, (count) => numbersOf(count).map((number) => nth(number, WORKDAYS))],
   [
     `${ORDINALS}周(?!末)`,
     (ordinals) =>
@@ -110,14 +110,14 @@ const FORMS: readonly [string, (first: string, second: string) => NamedDay[]][] 
   ],
   [`${ORDINALS}[天日]`, (ordinals) => numbersOf(ordinals).map((day) => between(day, day))],
   [
-    `(${NUMERAL})日?[-—–~～至到]+(${NUMERAL})日`,
+    `(${DATE_NUMERAL})日?[-—–~～至到]+(${DATE_NUMERAL})日`,
     (from, to) => {
       const [first = 0, last = 0] = numbersOf(`${from}、${to}`)
       return isDate(first) && isDate(last) && first <= last ? [between(first, last)] : []
     },
   ],
   [
-    `(${NUMERAL}(?:${AND}${NUMERAL})*)日(?![游遊])`,
+    `(${DATE_NUMERAL}(?:${AND}${DATE_NUMERAL})*)日(?![游遊])`,
     (list) => (numbersOf(list).every(isDate) ? numbersOf(list).map((day) => between(day, day)) : []),
   ],
   ['(?:月|季度?)?[底末](?![位尾])', () => [between(-1, -1)]],
@@ -135,7 +135,7 @@ const MONTH_OF_PERIOD = new RegExp(`^(首|末|${ORDINAL})月的?`, 'u')
 /** Where the days may appear if not straight after the frequency: 每月召开例会（5日、20日）, on the 5th of each month. */
 const LATER = /[（(于]|定在|(?:on|by|at)(?=[\d第最末])/u
 const DAY_WORDS = new RegExp(
-  `^(?:${AND}|[-—–~～至到])?(?:[农農阴陰][历曆]|初[一二三四五六七八九十]|逢|[单單双雙][日周]|倒数|最后|首个|(?:第|[前后])${NUMERAL}[个周天日]|\\d+(?:日(?![游遊])|[-—–~～至、]\\d+日))`,
+  `^(?:${AND}|[-—–~～至到])?(?:[农農阴陰][历曆]|初[一二三四五六七八九十]|逢|[单單双雙][日周]|倒数|最后|首个|(?:第|[前后])${DATE_NUMERAL}[个周天日]|\\d+(?:日(?![游遊])|[-—–~～至、]\\d+日))`,
   'u',
 )
 const SEVERAL_TIMES = /^[^\d一每]{0,8}?([2-4两兩二三四])[次期场場回]/u

@@ -1,4 +1,4 @@
-import { valueOf } from '../numbering/numerals.ts'
+import { numeralValue } from '../numbering/numerals.ts'
 import type { MonthlyItem } from '../plan.ts'
 import {
   type Day,
@@ -12,7 +12,7 @@ import {
   weekdayOf,
 } from './days.ts'
 import { MONTH_INTERVALS, namedDays } from './namedDays.ts'
-import { daySpan, NUMERAL, PART_DAYS } from './spans.ts'
+import { daySpan, DATE_NUMERAL, PART_DAYS } from './spans.ts'
 
 /** An RRULE without its end, and a test for its first day. `isExact` is false where the text names no day. */
 type Pattern = { rule: string; startsOn: (day: Day) => boolean; isExact: boolean }
@@ -73,8 +73,8 @@ function dayOfMonth(text: string, part: MonthlyItem['part']): Pattern {
       isExact: true,
     }
   }
-  const numeral = new RegExp(`月的?(${NUMERAL})[日号號]`, 'u').exec(text)?.[1]
-  const stated = numeral === undefined ? null : valueOf(numeral)
+  const numeral = new RegExp(`月的?(${DATE_NUMERAL})[日号號]`, 'u').exec(text)?.[1]
+  const stated = numeral === undefined ? null : numeralValue(numeral)
   if (stated === 31 || /[月季度期][末底]/u.test(text))
     return { rule: 'BYMONTHDAY=-1', startsOn: ({ month, day }) => day === daysInMonth(month), isExact: true }
   const date = stated ?? PART_DAYS[part ?? 'early'][0]

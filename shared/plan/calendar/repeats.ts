@@ -4,7 +4,7 @@ import type { MonthlyItem } from '../plan.ts'
 import { type Day, dayNumber, type DaySpan, findDay, monthOf, nextDay } from './days.ts'
 import { MONTH_INTERVALS } from './namedDays.ts'
 import { expandRecurrence, namedRepeats, recurrenceOf } from './recurrence.ts'
-import { daySpan, itemSpans, type MonthRange, runsOf } from './spans.ts'
+import { daySpan, itemSpans, type MonthRange, monthRuns } from './spans.ts'
 
 const lengthOf = ({ first, last }: DaySpan): number => last.month - first.month + 1
 
@@ -43,7 +43,9 @@ export function activeSpans(item: MonthlyItem, range: MonthRange): DaySpan[] {
   if (except === undefined) return spans
   return spans.flatMap((span) => {
     const months = Array.from({ length: lengthOf(span) }, (_, at) => span.first.month + at)
-    return runsOf(months.filter((month) => !except.includes(monthOf(month)))).map((run) => within(span, run))
+    return monthRuns(months.filter((month) => !except.includes(monthOf(month)))).map((run) =>
+      within(span, run),
+    )
   })
 }
 

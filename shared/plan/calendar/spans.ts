@@ -1,6 +1,6 @@
 /** Places the typed plan's months, which have no year, on calendar days. */
 import { ENGLISH_MONTHS } from '../blocks/lang.ts'
-import { narrow, valueOf } from '../numbering/numerals.ts'
+import { narrow, numeralValue } from '../numbering/numerals.ts'
 import type { Goal, Month, MonthlyItem, Part, Plan } from '../plan.ts'
 import { firstMonth, yearShifts } from './term.ts'
 import {
@@ -125,13 +125,16 @@ export const daySpan = (
   last: clampDay(to, last),
 })
 
-export const NUMERAL = '[\\d一二三四五六七八九十]{1,3}'
-const DAY = `(${NUMERAL}(?![\\d:：点點时時])|[上中下]旬|[初底末])[日号號]?`
-const DATE_RANGE = new RegExp(`(${NUMERAL})月${DAY}(?:[-—–~～至到]+(?:(${NUMERAL})月)?${DAY})?`, 'u')
+export const DATE_NUMERAL = '[\\d一二三四五六七八九十]{1,3}'
+const DAY = `(${DATE_NUMERAL}(?![\\d:：点點时時])|[上中下]旬|[初底末])[日号號]?`
+const DATE_RANGE = new RegExp(
+  `(${DATE_NUMERAL})月${DAY}(?:[-—–~～至到]+(?:(${DATE_NUMERAL})月)?${DAY})?`,
+  'u',
+)
 
 function parseDay(text: string, end: 0 | 1): number {
   const part = PART_NAMES[text]
-  return part === undefined ? (valueOf(text) ?? 0) : PART_DAYS[part][end]
+  return part === undefined ? (numeralValue(text) ?? 0) : PART_DAYS[part][end]
 }
 
 /** The first and last day that `time` names (4月20日—25日, 12 May), if it agrees with the item's months. */
@@ -144,7 +147,7 @@ function statedDays(time: string, { from, to }: MonthRange): [number, number] | 
   }
   const [, month = '', day = '', endMonth = month, endDay = day] =
     DATE_RANGE.exec(narrow(time).replace(/(?<!\d)\s|\s(?!\d)/gu, '')) ?? []
-  if (valueOf(month) !== monthOf(from) || valueOf(endMonth) !== monthOf(to)) return null
+  if (numeralValue(month) !== monthOf(from) || numeralValue(endMonth) !== monthOf(to)) return null
   return [parseDay(day, 0), parseDay(endDay, 1)]
 }
 
@@ -165,7 +168,7 @@ function impliedDays(
 }
 
 /** The runs of consecutive months. */
-export function runsOf(months: readonly MonthIndex[]): MonthRange[] {
+export function monthRuns(months: readonly MonthIndex[]): MonthRange[] {
   const runs: MonthRange[] = []
   for (const month of months.toSorted((a, b) => a - b)) {
     const run = runs.at(-1)
@@ -176,7 +179,7 @@ export function runsOf(months: readonly MonthIndex[]): MonthRange[] {
 }
 
 /** Nothing is scheduled for longer, so that a mistyped year cannot give thousands of repeats. */
-export const MAX_MONTHS = 60
+export const MAX_SCHEDULED_MONTHS = 60
 
 /** One span for each run of consecutive months, between the item's `from` and `to` if it has them. */
 export function itemSpans(item: MonthlyItem, range: MonthRange): DaySpan[] {
@@ -187,7 +190,7 @@ export function itemSpans(item: MonthlyItem, range: MonthRange): DaySpan[] {
       months.map((one) => placeMonth(one, range, quote)),
     )
   const [first, last] = [parseDate(from), parseDate(to)]
-  const limit = first.month + MAX_MONTHS - 1
+  const limit = first.month + MAX_SCHEDULED_MONTHS - 1
   if (months.length % 12 === 0) return [{ first, last: last.month > limit ? clampDay(limit, 31) : last }]
   const between = months
     .filter((one) => one !== monthOf(last.month))
@@ -201,7 +204,7 @@ export function itemSpans(item: MonthlyItem, range: MonthRange): DaySpan[] {
 /** The runs of an item's months, narrowed to the stated days or third of the month. */
 function narrowedRuns(item: MonthlyItem, placed: readonly MonthIndex[]): DaySpan[] {
   const { months, part, time, fixed } = item
-  return runsOf(placed).map((run) => {
+  return monthRuns(placed).map((run) => {
     const days = fixed.includes('part')
       ? null
       : ((time === null ? null : statedDays(time, run)) ??

@@ -11,7 +11,7 @@ import { monthsOfPeriod } from '../calendar/occurrences.ts'
 import { misnumbered } from '../numbering/misnumbered.ts'
 import type { Goal, Plan } from '../plan.ts'
 import { itemWithYear, staleYearIn } from './staleYears.ts'
-import type { Quoted } from '../decisions/parts.ts'
+import type { QuotedPart } from '../decisions/parts.ts'
 
 /**
  * What a careful chair would find in a plan (RULES R6: it never blocks writing). The sentences are in
@@ -27,7 +27,7 @@ export type Finding = { block: BlockId; quote: string } & (
   | { kind: 'carried-over'; key: string; text: string; replacement?: string | undefined }
   | { kind: 'doubt' }
   /** The text `stated` other words than the `value` of a field. See shared/reading/proofreading/contradictions. */
-  | { kind: 'contradiction'; field: FieldName; stated: string[]; value: string; judged: Quoted }
+  | { kind: 'contradiction'; field: FieldName; stated: string[]; value: string; judged: QuotedPart }
   | { kind: 'fix-lapsed'; correction: Correction }
   /** Only in the last look. */
   | { kind: 'fix-unsaid' }

@@ -9,14 +9,14 @@
 import { longestIncreasingSubsequence } from './longestIncreasingSubsequence.ts'
 import type { Block } from '../blocks/block.ts'
 import { pairBy } from './pairBy.ts'
-import { MAX_EDITS, type Piece, redlineOf } from './wordDifference.ts'
+import { MAX_EDITS, type DiffPiece, redlineOf } from './wordDifference.ts'
 
-export type Change =
+export type BlockDifference =
   | { kind: 'same'; before: Block; after: Block }
   | { kind: 'added'; after: Block }
   | { kind: 'removed'; before: Block }
   /** `moved`: it changed places; `reshaped`: its kind, level, number, month, alignment, correction or place in a list differs. */
-  | { kind: 'changed'; before: Block; after: Block; pieces: Piece[]; moved: boolean; reshaped: boolean }
+  | { kind: 'changed'; before: Block; after: Block; pieces: DiffPiece[]; moved: boolean; reshaped: boolean }
 
 /** The budget for all word diffs together: under a second. After that, a changed block is shown as replaced. */
 const MAX_STEPS = 4_000_000
@@ -59,7 +59,7 @@ function contentKeys({ kind, text, images = [] }: Block): string[] {
   return text.trim() === '' ? images.slice(0, 1).map(({ file }) => file) : [`${kind} ${text}`]
 }
 
-function changeOf(before: Block, after: Block, moved: boolean, most: number): Change {
+function changeOf(before: Block, after: Block, moved: boolean, most: number): BlockDifference {
   const reshaped = shapeOf(before) !== shapeOf(after)
   if (!moved && !reshaped && before.text === after.text) return { kind: 'same', before, after }
   const pieces = redlineOf(before.text, after.text, most)
@@ -67,7 +67,7 @@ function changeOf(before: Block, after: Block, moved: boolean, most: number): Ch
 }
 
 /** How many steps the search for a change took, at most. */
-function stepsOf(change: Change): number {
+function stepsOf(change: BlockDifference): number {
   if (change.kind !== 'changed') return 0
   const edits = change.pieces.reduce((sum, { kind, text }) => sum + (kind === 'same' ? 0 : text.length), 0)
   return Math.min(edits, MAX_EDITS) ** 2
@@ -102,12 +102,12 @@ export function difference(
   before: readonly Block[],
   after: readonly Block[],
   isFixed: (block: Block) => boolean = () => false,
-): Change[] {
+): BlockDifference[] {
   const found = pairBy(before, after, [({ id }) => [id], contentKeys])
   const fixed = after.map(isFixed)
   const unmoved = unmovedIndexes(found, (index) => fixed[index] === true)
   const present = new Set(found)
-  const changes: Change[] = []
+  const changes: BlockDifference[] = []
   let steps = 0
   let next = 0
   const removedUpTo = (place: number): void => {

@@ -15,7 +15,7 @@ const REASONS = [
   'in-plain-text',
   'reworded',
 ] as const
-export type Reason = (typeof REASONS)[number]
+export type DecisionReason = (typeof REASONS)[number]
 
 const Id = z.string().regex(/^[\w-]+$/u)
 const Hash = z.string().regex(/^\w*$/u)

@@ -1,8 +1,8 @@
 /** A plan's decisions: at most one for each subject. */
-import { digestOf } from '../lib/hash.ts'
+import { shortHashOf } from '../lib/hash.ts'
 import type { Decision, DecisionAbout } from './decision.ts'
 
-/** By `keyOf`. A key only tells subjects apart, and is never taken apart. */
+/** By `decisionKey`. A key only tells subjects apart, and is never taken apart. */
 export type Decisions = Record<string, Decision>
 
 type Outcome =
@@ -18,14 +18,14 @@ type Outcome =
 type SubjectOf<One> = One extends unknown ? Omit<One, Outcome> : never
 
 /** What a decision is about, without what was decided. */
-export type Subject = SubjectOf<Exclude<Decision, { about: 'anchor' }>> | DecisionAbout<'anchor'>
+export type DecisionSubject = SubjectOf<Exclude<Decision, { about: 'anchor' }>> | DecisionAbout<'anchor'>
 
-function namesOf(subject: Subject): (string | number)[] {
+function namesOf(subject: DecisionSubject): (string | number)[] {
   switch (subject.about) {
     case 'costs':
       return []
     case 'name':
-      return [digestOf(subject.name)]
+      return [shortHashOf(subject.name)]
     case 'rename':
       return [subject.from, subject.to]
     case 'anchor':
@@ -36,27 +36,28 @@ function namesOf(subject: Subject): (string | number)[] {
       return [subject.block, subject.part, subject.field]
     case 'owner': {
       const { block, kind, isAlone, place, count, name } = subject
-      return [block, kind, ...(isAlone ? [] : [place, count]), digestOf(name)]
+      return [block, kind, ...(isAlone ? [] : [place, count]), shortHashOf(name)]
     }
     default:
       return 'part' in subject ? [subject.block, subject.part] : [subject.block]
   }
 }
 
-export const keyOf = (subject: Subject): string => [subject.about, ...namesOf(subject)].join(' ')
+export const decisionKey = (subject: DecisionSubject): string =>
+  [subject.about, ...namesOf(subject)].join(' ')
 
 /** A later decision replaces an earlier one about the same subject. */
 export const decisionsOf = (list: readonly Decision[]): Decisions =>
-  Object.fromEntries(list.map((one) => [keyOf(one), one]))
+  Object.fromEntries(list.map((one) => [decisionKey(one), one]))
 
-export function decide(decisions: Decisions, decision: Decision): void {
-  decisions[keyOf(decision)] = decision
+export function setDecision(decisions: Decisions, decision: Decision): void {
+  decisions[decisionKey(decision)] = decision
 }
 
 export const decisionOn = <About extends Decision['about']>(
-  subject: Subject & { about: About },
+  subject: DecisionSubject & { about: About },
   decisions: Decisions | undefined,
-): DecisionAbout<About> | undefined => decisions?.[keyOf(subject)] as DecisionAbout<About> | undefined
+): DecisionAbout<About> | undefined => decisions?.[decisionKey(subject)] as DecisionAbout<About> | undefined
 
 export const allAbout = <About extends Decision['about']>(
   about: About,

@@ -1,13 +1,13 @@
 /** The decisions about one row, sum or other words of a block. */
 import type { BlockId } from '../ids.ts'
 import { FIELD_NAMES, type FieldName } from '../fields/fields.ts'
-import { digestOf } from '../lib/hash.ts'
+import { shortHashOf } from '../lib/hash.ts'
 import type { Sum } from '../plan.ts'
-import type { Decision, DecisionAbout, Reason, SumRole } from './decision.ts'
-import { decisionOn, type Decisions, keyOf } from './decisions.ts'
+import type { Decision, DecisionAbout, DecisionReason, SumRole } from './decision.ts'
+import { decisionOn, type Decisions, decisionKey } from './decisions.ts'
 
 /** A goal, a task or other words. `metric` is a goal's, or tells several decisions about the same words apart. */
-export type Quoted = { block: BlockId; quote: string; metric?: string }
+export type QuotedPart = { block: BlockId; quote: string; metric?: string }
 type QuotedSum = Pick<Sum, 'block' | 'quote' | 'title'>
 
 export type PartRef = { block: string; part: string }
@@ -17,28 +17,28 @@ const YEARS = /(?:19|20)\d\d|[\d〇○零一二三四五六七八九]{2,4}(?=[�
 export const withoutYears = (words: string): string => words.replace(YEARS, '')
 
 /** Years do not count, so a decision also holds in next year's copy. */
-export const refOf = ({ block, quote, metric = '-' }: Quoted): PartRef => ({
+export const partRefOf = ({ block, quote, metric = '-' }: QuotedPart): PartRef => ({
   block,
-  part: digestOf(withoutYears(`${metric} ${quote}`)),
+  part: shortHashOf(withoutYears(`${metric} ${quote}`)),
 })
 
 export const refOfSum = ({ block, quote, title }: QuotedSum): PartRef =>
-  refOf({ block, quote, metric: `sum ${title}` })
+  partRefOf({ block, quote, metric: `sum ${title}` })
 
-export const rowDecision = (entry: Quoted, is: 'dropped' | 'kept'): DecisionAbout<'row'> => ({
+export const rowDecision = (entry: QuotedPart, is: 'dropped' | 'kept'): DecisionAbout<'row'> => ({
   about: 'row',
-  ...refOf(entry),
+  ...partRefOf(entry),
   is,
 })
 
-export const readingDecision = (entry: Quoted): DecisionAbout<'reading'> => ({
+export const readingDecision = (entry: QuotedPart): DecisionAbout<'reading'> => ({
   about: 'reading',
-  ...refOf(entry),
+  ...partRefOf(entry),
 })
 
-export const valueDecision = (entry: Quoted, field: FieldName): DecisionAbout<'value'> => ({
+export const valueDecision = (entry: QuotedPart, field: FieldName): DecisionAbout<'value'> => ({
   about: 'value',
-  ...refOf(entry),
+  ...partRefOf(entry),
   field,
 })
 
@@ -48,45 +48,50 @@ export const sumDecision = (sum: QuotedSum, role: SumRole | null): DecisionAbout
   role,
 })
 
-export const sentenceDecision = (sentence: Quoted): DecisionAbout<'sentence'> => ({
+export const sentenceDecision = (sentence: QuotedPart): DecisionAbout<'sentence'> => ({
   about: 'sentence',
-  ...refOf(sentence),
+  ...partRefOf(sentence),
 })
 
 /** These words are right as they stand. */
-export const wordsDecision = (words: Quoted): DecisionAbout<'words'> => ({
+export const wordsDecision = (words: QuotedPart): DecisionAbout<'words'> => ({
   about: 'words',
-  ...refOf(words),
+  ...partRefOf(words),
   isRight: true,
 })
 
-export const rowState = (entry: Quoted, decisions: Decisions | undefined): 'dropped' | 'kept' | undefined =>
-  decisions && decisionOn({ about: 'row', ...refOf(entry) }, decisions)?.is
+export const rowState = (
+  entry: QuotedPart,
+  decisions: Decisions | undefined,
+): 'dropped' | 'kept' | undefined =>
+  decisions && decisionOn({ about: 'row', ...partRefOf(entry) }, decisions)?.is
 
-export const withoutDropped = <T extends Quoted>(entries: T[], decisions: Decisions | undefined): T[] =>
+export const withoutDropped = <T extends QuotedPart>(entries: T[], decisions: Decisions | undefined): T[] =>
   decisions === undefined ? entries : entries.filter((one) => rowState(one, decisions) !== 'dropped')
 
-export const isRightAsRead = (entry: Quoted, decisions: Decisions | undefined): boolean =>
-  decisions !== undefined && keyOf(readingDecision(entry)) in decisions
+export const isRightAsRead = (entry: QuotedPart, decisions: Decisions | undefined): boolean =>
+  decisions !== undefined && decisionKey(readingDecision(entry)) in decisions
 
-export const wasEntered = (entry: Quoted, field: FieldName, decisions: Decisions | undefined): boolean =>
-  decisions !== undefined && keyOf(valueDecision(entry, field)) in decisions
+export const wasEntered = (entry: QuotedPart, field: FieldName, decisions: Decisions | undefined): boolean =>
+  decisions !== undefined && decisionKey(valueDecision(entry, field)) in decisions
 
-export const areWordsRight = (words: Quoted, decisions: Decisions | undefined): boolean =>
+export const areWordsRight = (words: QuotedPart, decisions: Decisions | undefined): boolean =>
   decisions !== undefined && decisionOn(wordsDecision(words), decisions)?.isRight === true
 
 export const decidedRole = (sum: QuotedSum, decisions: Decisions | undefined): SumRole | undefined =>
   (decisions && decisionOn({ about: 'sum', ...refOfSum(sum) }, decisions)?.role) ?? undefined
 
 /** Why the reader asks about a sum or a row again. */
-export const reasonToAsk = ({ block, part }: PartRef, decisions: Decisions | undefined): Reason | undefined =>
-  decisionOn({ about: 'question', block, part }, decisions)?.reason
+export const reasonToAsk = (
+  { block, part }: PartRef,
+  decisions: Decisions | undefined,
+): DecisionReason | undefined => decisionOn({ about: 'question', block, part }, decisions)?.reason
 
 export type EntryDecision = DecisionAbout<'row' | 'reading' | 'value'>
 
 /** All that was decided about a goal or a task. */
-export function decisionsAbout(entry: Quoted, decisions: Decisions | undefined): EntryDecision[] {
-  const ref = refOf(entry)
+export function decisionsAbout(entry: QuotedPart, decisions: Decisions | undefined): EntryDecision[] {
+  const ref = partRefOf(entry)
   return [
     decisionOn({ about: 'row', ...ref }, decisions),
     decisionOn({ about: 'reading', ...ref }, decisions),
@@ -95,7 +100,7 @@ export function decisionsAbout(entry: Quoted, decisions: Decisions | undefined):
 }
 
 /** Whether a member has said anything about a goal or a task that vouches for it. */
-export const isVouchedFor = (entry: Quoted, decisions: Decisions | undefined): boolean =>
+export const isVouchedFor = (entry: QuotedPart, decisions: Decisions | undefined): boolean =>
   decisionsAbout(entry, decisions).some((one) => !isDrop(one))
 
 /** Whether a decision takes a goal or a task out of the plan. */

@@ -2,13 +2,13 @@
  * The notes that the table gave a row another title, or deleted it. The text may not show which she did, if the row
  * shares a block with others. A note names no block, since the row may also move.
  */
-import { digestOf } from '../lib/hash.ts'
+import { shortHashOf } from '../lib/hash.ts'
 import type { DecisionAbout } from './decision.ts'
 
 export type Rename = DecisionAbout<'rename'>
 
 /** A new figure is no new title. */
-const titleHash = (title: string): string => digestOf(title.replace(/\P{L}/gu, '').toLowerCase())
+const titleHash = (title: string): string => shortHashOf(title.replace(/\P{L}/gu, '').toLowerCase())
 
 /** `now` is '' for a deletion. */
 export const renameDecision = (old: string, now: string): Rename => ({

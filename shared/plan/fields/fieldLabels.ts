@@ -1,5 +1,5 @@
 /** The labels that Gongni writes. It reads more of them than these. */
-import type { FieldName, Scope } from './fields.ts'
+import type { FieldName, FieldScope } from './fields.ts'
 import type { Plan } from '../plan.ts'
 
 export type LabelKey = FieldName | 'date' | 'day' | 'ownDue' | 'ownDate' | 'ownOwners' | 'ownBudget'
@@ -50,14 +50,14 @@ export const FIELD_LABELS: Record<Plan['lang'], Record<LabelKey, string>> = {
   },
 }
 
-const SCOPE_WORDS: Record<Plan['lang'], Record<Scope['kind'], string>> = {
+const SCOPE_WORDS: Record<Plan['lang'], Record<FieldScope['kind'], string>> = {
   'zh-Hans': { goal: '本目标', monthlyItem: '本事项' },
   'zh-Hant': { goal: '本目標', monthlyItem: '本事項' },
   en: { goal: 'This goal’s ', monthlyItem: 'This task’s ' },
 }
 
 /** The label of a field that is one entry's alone. */
-export function scopedLabel(name: FieldName, { kind, nth }: Scope, lang: Plan['lang']): string {
+export function scopedLabel(name: FieldName, { kind, nth }: FieldScope, lang: Plan['lang']): string {
   const plain = FIELD_LABELS[lang][name === 'due' && kind !== 'goal' ? 'date' : name]
   const noun = plain
     .toLowerCase()

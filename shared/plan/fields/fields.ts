@@ -10,13 +10,13 @@ export const FIELD_NAMES = ['target', 'due', 'frequency', 'status', 'owners', 'b
 export type FieldName = (typeof FIELD_NAMES)[number]
 
 /** 本目标经费, This task’s lead: a field of one entry alone. `nth`, from 1, tells overlapping entries apart. */
-export type Scope = { kind: 'goal' | 'monthlyItem'; nth: number | null }
+export type FieldScope = { kind: 'goal' | 'monthlyItem'; nth: number | null }
 /** The label starts at `start`, and the value runs from `from` to `to`. */
-type Pair = { name: FieldName | null; start: number; from: number; to: number; scope?: Scope }
+type Pair = { name: FieldName | null; start: number; from: number; to: number; scope?: FieldScope }
 export type LabelledField = Pair & { name: FieldName }
 /** Labelled values in a row, with their brackets. `fields` leaves out other labels, such as 地点：. */
 export type Tail = { start: number; end: number; isBracketed: boolean; fields: LabelledField[] }
-export type Edit = { from: number; to: number; text: string }
+export type FieldTextEdit = { from: number; to: number; text: string }
 
 const SYNONYMS: Record<FieldName, string> = {
   target: '(?:工作|年度|量化|具[体體]|考核)?(?:目[标標]|指[标標])值?|targets?|KPI',
@@ -45,7 +45,7 @@ const LABEL = new RegExp(
 const MAY_HAVE_SCOPE = new RegExp(SCOPE, 'iu')
 const SCOPED_LABEL = new RegExp(`^(${SCOPE})\\D+(\\d*)`, 'iu')
 
-function scopeOf(label: string): Scope | undefined {
+function scopeOf(label: string): FieldScope | undefined {
   const [, prefix, nth] = SCOPED_LABEL.exec(label) ?? []
   if (prefix === undefined) return undefined
   return { kind: /目|goal/iu.test(prefix) ? 'goal' : 'monthlyItem', nth: nth ? Number(nth) : null }
@@ -152,7 +152,7 @@ const MAX_ASIDE = 40
 
 /** The tails of a text, in order. */
 export function tailsIn(text: string): Tail[] {
-  return runsOf(text, pairsIn(text)).flatMap((run) => {
+  return fieldRuns(text, pairsIn(text)).flatMap((run) => {
     const fields = run.filter(isField)
     const [first] = fields
     if (first === undefined) return []
@@ -168,9 +168,9 @@ export function tailsIn(text: string): Tail[] {
 }
 
 /** Deletes a range together with the punctuation or the brackets that would be left over. */
-export function deletion(text: string, from: number, to: number): Edit {
+export function deletion(text: string, from: number, to: number): FieldTextEdit {
   const [before, after] = [text.slice(Math.max(0, from - 8), from), text.slice(to, to + 8)]
-  const widen = (left: RegExp, right: RegExp): Edit | null => {
+  const widen = (left: RegExp, right: RegExp): FieldTextEdit | null => {
     const [head, rest] = [left.exec(before)?.[0], right.exec(after)?.[0]]
     if (head === undefined || rest === undefined) return null
     return { from: from - head.length, to: to + rest.length, text: '' }
@@ -188,7 +188,7 @@ export function deletion(text: string, from: number, to: number): Edit {
 }
 
 /** Splits fields into runs that have only punctuation between them. */
-export function runsOf<T extends Pair>(text: string, fields: readonly T[]): T[][] {
+export function fieldRuns<T extends Pair>(text: string, fields: readonly T[]): T[][] {
   const runs: T[][] = []
   for (const field of fields) {
     const last = runs.at(-1)?.at(-1)
@@ -199,10 +199,10 @@ export function runsOf<T extends Pair>(text: string, fields: readonly T[]): T[][
 }
 
 /** The deletions that leave a text without these fields, in order. */
-export const fieldDeletions = (text: string, fields: readonly LabelledField[]): Edit[] =>
-  runsOf(text, fields).map((run) => deletion(text, run[0]?.start ?? 0, run.at(-1)?.to ?? 0))
+export const fieldDeletions = (text: string, fields: readonly LabelledField[]): FieldTextEdit[] =>
+  fieldRuns(text, fields).map((run) => deletion(text, run[0]?.start ?? 0, run.at(-1)?.to ?? 0))
 
-export const applyEdit = (text: string, edit: Edit): string =>
+export const applyEdit = (text: string, edit: FieldTextEdit): string =>
   text.slice(0, edit.from) + edit.text + text.slice(edit.to)
 
 /** A text without these fields. */
@@ -245,6 +245,6 @@ export const isOwnField = (text: string, { start, from }: LabelledField): boolea
   /^(?:本[项項]|own )/iu.test(text.slice(start, from))
 
 /** The words of a value that the author cleared, where deleting its words would bring another value back. */
-export const BLANK = '—'
+export const BLANK_VALUE = '—'
 /** A blank value is shown and printed as nothing. */
-export const isBlank = (words: string): boolean => /^[—–-]*$/u.test(words.trim())
+export const isBlankValue = (words: string): boolean => /^[—–-]*$/u.test(words.trim())

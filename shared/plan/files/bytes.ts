@@ -3,10 +3,10 @@ import type { Bytes } from './file.ts'
 export const latin1 = (text: string): Bytes => Uint8Array.from(text, (char) => char.charCodeAt(0))
 
 /** Its getters throw RangeError past the end, which is how the parsers detect truncation. */
-export const viewOf = (bytes: Uint8Array): DataView =>
+export const dataViewOf = (bytes: Uint8Array): DataView =>
   new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
 
-export function hasText(bytes: Uint8Array, text: string, at = 0): boolean {
+export function hasAsciiAt(bytes: Uint8Array, text: string, at = 0): boolean {
   for (let i = 0; i < text.length; i++) if (bytes[at + i] !== text.charCodeAt(i)) return false
   return true
 }

@@ -1,4 +1,4 @@
-import { hasText, viewOf } from './bytes.ts'
+import { hasAsciiAt, dataViewOf } from './bytes.ts'
 import type { FileType } from './file.ts'
 
 type Signatures = readonly (readonly [string, FileType])[]
@@ -27,12 +27,12 @@ const OLE_ENTRY_BYTES = 128
 const ZIP_NAME_OFFSET = 46
 
 const match = (signatures: Signatures, bytes: Uint8Array, at: number): FileType | null =>
-  signatures.find(([text]) => hasText(bytes, text, at))?.[1] ?? null
+  signatures.find(([text]) => hasAsciiAt(bytes, text, at))?.[1] ?? null
 
 /** Searches from the end, where the archive's own directory follows those of embedded files. */
 function zipType(bytes: Uint8Array): FileType | null {
   for (let at = bytes.length - ZIP_NAME_OFFSET; at > 0; at--) {
-    const type = hasText(bytes, 'PK\x01\x02', at) ? match(ZIP_ENTRIES, bytes, at + ZIP_NAME_OFFSET) : null
+    const type = hasAsciiAt(bytes, 'PK\x01\x02', at) ? match(ZIP_ENTRIES, bytes, at + ZIP_NAME_OFFSET) : null
     if (type !== null) return type
   }
   return null
@@ -41,7 +41,7 @@ function zipType(bytes: Uint8Array): FileType | null {
 /** Searches from the first directory sector, wrapping around. */
 function oleType(bytes: Uint8Array): FileType | null {
   if (bytes.length < OLE_ENTRY_BYTES) return null
-  const view = viewOf(bytes)
+  const view = dataViewOf(bytes)
   const directory = (view.getUint32(48, true) + 1) * 2 ** view.getUint8(30)
   for (let at = 0; at < bytes.length; at += OLE_ENTRY_BYTES) {
     const type = match(OLE_STREAMS, bytes, (directory + at) % bytes.length)
@@ -52,7 +52,7 @@ function oleType(bytes: Uint8Array): FileType | null {
 
 /** A file's type by its content, or null if it is not one that can be stored. */
 export function detectType(bytes: Uint8Array): FileType | null {
-  if (hasText(bytes, 'PK\x03\x04')) return zipType(bytes)
-  if (hasText(bytes, '\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1')) return oleType(bytes)
+  if (hasAsciiAt(bytes, 'PK\x03\x04')) return zipType(bytes)
+  if (hasAsciiAt(bytes, '\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1')) return oleType(bytes)
   return match(MAGIC, bytes, 0)
 }

@@ -1,4 +1,4 @@
-import { hasText, viewOf } from './bytes.ts'
+import { hasAsciiAt, dataViewOf } from './bytes.ts'
 
 const ORIENTATION_TAG = 0x0112
 export const UPRIGHT = 1
@@ -9,8 +9,8 @@ export const swapsSides = (orientation: number): boolean => orientation >= 5
 /** The orientation (1 to 8) in an Exif block. A damaged block means upright, as in browsers. */
 export function readOrientation(tiff: Uint8Array): number {
   if (tiff.length < 8) return UPRIGHT
-  const view = viewOf(tiff)
-  const littleEndian = hasText(tiff, 'II')
+  const view = dataViewOf(tiff)
+  const littleEndian = hasAsciiAt(tiff, 'II')
   const first = view.getUint32(4, littleEndian) + 2
   if (first > tiff.length) return UPRIGHT
   const end = Math.min(tiff.length, first + 12 * view.getUint16(first - 2, littleEndian))
@@ -29,7 +29,7 @@ export function orientationExif(orientation: number): string {
 }
 
 /** Orientations 1 to 8, as a horizontal flip followed by a clockwise rotation. */
-export const ORIENTATIONS: readonly { flip: boolean; rotation: number }[] = [
+export const EXIF_ORIENTATIONS: readonly { flip: boolean; rotation: number }[] = [
   { flip: false, rotation: 0 },
   { flip: true, rotation: 0 },
   { flip: false, rotation: 180 },

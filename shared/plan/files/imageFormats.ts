@@ -1,6 +1,6 @@
 // Removes metadata without re-encoding. Only the parts needed for display are kept, because a location can be in
 // Exif, XMP, IPTC, a comment, a thumbnail or a video appended to the image.
-import { concat, hasText, latin1, viewOf } from './bytes.ts'
+import { concat, hasAsciiAt, latin1, dataViewOf } from './bytes.ts'
 import { orientationExif, readOrientation, UPRIGHT } from './exif.ts'
 import { type Bytes, FileError, type ImageType } from './file.ts'
 
@@ -35,7 +35,7 @@ function nextJpegMarker(bytes: Uint8Array, from: number): number {
 }
 
 function parseJpeg(bytes: Uint8Array): ParsedImage {
-  const view = viewOf(bytes)
+  const view = dataViewOf(bytes)
   const image = { width: 0, height: 0, orientation: UPRIGHT }
   const kept: Uint8Array[] = []
   let header = ''
@@ -52,15 +52,15 @@ function parseJpeg(bytes: Uint8Array): ParsedImage {
     end = at + 2 + length
     const data = bytes.subarray(at + 4, end)
     if (marker === JPEG.scan) end = nextJpegMarker(bytes, end)
-    else if (marker === JPEG.app0 && hasText(data, 'JFIF\0')) header = JFIF_HEADER
-    else if (marker === JPEG.app1 && hasText(data, 'Exif\0'))
+    else if (marker === JPEG.app0 && hasAsciiAt(data, 'JFIF\0')) header = JFIF_HEADER
+    else if (marker === JPEG.app1 && hasAsciiAt(data, 'Exif\0'))
       image.orientation = readOrientation(data.subarray(6))
     else if (JPEG_FRAMES.has(marker)) {
-      image.height = viewOf(data).getUint16(1)
-      image.width = viewOf(data).getUint16(3)
+      image.height = dataViewOf(data).getUint16(1)
+      image.width = dataViewOf(data).getUint16(3)
     }
     const colour = JPEG_COLOUR_SEGMENTS.get(marker)
-    if (marker < JPEG.app0 || (colour !== undefined && hasText(data, colour)))
+    if (marker < JPEG.app0 || (colour !== undefined && hasAsciiAt(data, colour)))
       kept.push(bytes.subarray(at, end))
   }
   throw new FileError('damaged')
@@ -77,8 +77,8 @@ function pngChunk(type: string, data: string): Bytes {
     crc ^= byte
     for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0)
   }
-  viewOf(chunk).setUint32(0, data.length)
-  viewOf(chunk).setInt32(chunk.length - 4, ~crc)
+  dataViewOf(chunk).setUint32(0, data.length)
+  dataViewOf(chunk).setInt32(chunk.length - 4, ~crc)
   return chunk
 }
 
@@ -91,8 +91,8 @@ export function writePng(side: number, rows: Uint8Array): Bytes {
 }
 
 function parsePng(bytes: Uint8Array): ParsedImage {
-  if (!hasText(bytes, '\0\0\0\rIHDR', 8)) throw new FileError('damaged')
-  const view = viewOf(bytes)
+  if (!hasAsciiAt(bytes, '\0\0\0\rIHDR', 8)) throw new FileError('damaged')
+  const view = dataViewOf(bytes)
   const image = { width: view.getUint32(16), height: view.getUint32(20), orientation: UPRIGHT }
   const kept: Uint8Array[] = []
   const write = (orientation: number): Bytes => {
@@ -118,7 +118,7 @@ const GIF_EXTENSIONS = ['!\xf9', '!\xff\x0bNETSCAPE2.0']
 const paletteBytes = (flags: number): number => (flags & 0x80 ? 3 << ((flags & 7) + 1) : 0)
 
 function parseGif(bytes: Uint8Array): ParsedImage {
-  const view = viewOf(bytes)
+  const view = dataViewOf(bytes)
   const image = { width: view.getUint16(6, true), height: view.getUint16(8, true), orientation: UPRIGHT }
   let at = 13 + paletteBytes(view.getUint8(10))
   const kept = [bytes.subarray(0, at)]
@@ -130,7 +130,7 @@ function parseGif(bytes: Uint8Array): ParsedImage {
     at += kind === GIF.frame ? 11 + paletteBytes(view.getUint8(at + 9)) : 2
     while (view.getUint8(at) > 0) at += view.getUint8(at) + 1
     at += 1
-    if (kind === GIF.frame || GIF_EXTENSIONS.some((name) => hasText(bytes, name, start)))
+    if (kind === GIF.frame || GIF_EXTENSIONS.some((name) => hasAsciiAt(bytes, name, start)))
       kept.push(bytes.subarray(start, at))
   }
   throw new FileError('damaged')

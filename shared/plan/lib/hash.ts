@@ -5,4 +5,4 @@ export function hashOf(words: string): number {
   return hash >>> 0
 }
 
-export const digestOf = (text: string): string => hashOf(text).toString(36)
+export const shortHashOf = (text: string): string => hashOf(text).toString(36)

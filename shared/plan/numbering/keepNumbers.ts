@@ -2,7 +2,7 @@ import type { Block, Front } from '../blocks/block.ts'
 import { type BlockLabel, blockLabels, printNumber, typedNumber } from './numbering.ts'
 
 /** What a block shall be drawn with; undefined for one that may be drawn as its place asks for. */
-export type Wanted = Partial<BlockLabel> | undefined
+export type WantedLabel = Partial<BlockLabel> | undefined
 
 const LOWEST_NUMBERED = 3
 
@@ -28,7 +28,7 @@ const isSame = ({ number, monthHeading }: Partial<BlockLabel>, now: BlockLabel):
  * what its place would now draw otherwise is written down, the first of each run mostly, for the others go on
  * from it.
  */
-export function keepNumbers(front: Front, blocks: readonly Block[], wanted: readonly Wanted[]): Block[] {
+export function keepNumbers(front: Front, blocks: readonly Block[], wanted: readonly WantedLabel[]): Block[] {
   // Where whole texts are numbered in other styles each number is written down, without asking for one by one.
   const kept = blocks.map((block, at): Block => {
     const number = wanted[at]?.number

@@ -1,4 +1,4 @@
-import { narrow, printChinese, valueOf } from './numerals.ts'
+import { narrow, printChinese, numeralValue } from './numerals.ts'
 import type { Block, Front } from '../blocks/block.ts'
 import { ENGLISH_MONTHS, langOfBlocks } from '../blocks/lang.ts'
 import type { Plan } from '../plan.ts'
@@ -43,7 +43,7 @@ const numberIn = memoize((start): TypedNumber | null => {
   const plain = narrow(start)
   for (const { level, pattern } of STYLES) {
     const match = pattern.exec(plain)
-    const value = match === null ? null : valueOf(plainOf(match[1] ?? match[2] ?? ''))
+    const value = match === null ? null : numeralValue(plainOf(match[1] ?? match[2] ?? ''))
     if (match !== null && value !== null) return { text: start.slice(0, match[0].length), value, level }
   }
   const circled = CIRCLED.indexOf(start[0] ?? ' ')

@@ -78,7 +78,7 @@ function chineseValue(text: string): number | null {
 }
 
 /** The value of one number as NUMBER matches it, or null. */
-export const valueOf = (text: string): number | null => FEW.get(text) ?? anyValue(text)
+export const numeralValue = (text: string): number | null => FEW.get(text) ?? anyValue(text)
 
 /** Without the error of binary fractions: 1.13万 is 11300, not 11299.999999999998. */
 export const times = (value: number, factor: number): number => Number((value * factor).toPrecision(15))

@@ -77,11 +77,11 @@ export type Fault = Omit<InvalidField, 'in'>
 /** A rule's reason to refuse. A `Fault` is 'malformed', with its explanation. */
 export type Rejection = RefusalCode | Fault
 
-export const codeOf = (rejection: Rejection): RefusalCode =>
+export const refusalCodeOf = (rejection: Rejection): RefusalCode =>
   typeof rejection === 'string' ? rejection : 'malformed'
 
 /** The body of every HTTP error response. */
-export const Refusal = z.object({
+export const RefusalBody = z.object({
   refusal: RefusalCode.describe(
     'Why the request failed. The source file shared/plan/validation/refusals.ts explains each code.',
   ),
@@ -97,4 +97,4 @@ export const Refusal = z.object({
     .catch(undefined)
     .describe('With `malformed`, and with `not-found` for an ill-formed path parameter: the first fault.'),
 })
-export type Refusal = z.infer<typeof Refusal>
+export type RefusalBody = z.infer<typeof RefusalBody>

@@ -6,7 +6,7 @@ import { Plan } from '#shared/plan/plan.ts'
 import { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { Category } from '#shared/record/category.ts'
-import { Key, Rating, Status } from '#shared/record/progress/events.ts'
+import { Key, Rating, WorkStatus } from '#shared/record/progress/events.ts'
 
 export const MAX_RETURN_LENGTH = 1_000
 
@@ -32,8 +32,8 @@ export type Totals = z.infer<typeof Totals>
 export const DocumentKind = z.enum(['plan', ...SummaryKind.options])
 export type DocumentKind = z.infer<typeof DocumentKind>
 
-export const Deadline = z.object({ year: Year, category: Category, date: z.iso.date() })
-export type Deadline = z.infer<typeof Deadline>
+export const SubmissionDeadline = z.object({ year: Year, category: Category, date: z.iso.date() })
+export type SubmissionDeadline = z.infer<typeof SubmissionDeadline>
 
 export const Returned = z.object({ at: z.number(), comment: z.string() })
 
@@ -65,7 +65,7 @@ export const Overview = z.object({
   committees: z.array(
     z.object({ id: CommitteeId, name: z.string(), submissions: z.array(SubmissionRow), unreadable: z.int() }),
   ),
-  deadlines: z.array(Deadline),
+  deadlines: z.array(SubmissionDeadline),
 })
 export type Overview = z.infer<typeof Overview>
 export type Affiliate = Overview['committees'][number]
@@ -93,14 +93,14 @@ export type SharedScore = z.infer<typeof SharedScore>
 
 /** Has no report's author, note or attachment. */
 export const SharedProgress = z.object({
-  work: z.array(z.object({ key: Key, title: z.string(), due: z.string().nullable(), status: Status })),
+  work: z.array(z.object({ key: Key, title: z.string(), due: z.string().nullable(), status: WorkStatus })),
   /** The tracking list without its goals. `when` and `change` are in the plan's language. */
   rows: z.array(
     z.object({
       key: Key,
       title: z.string(),
       when: z.string(),
-      status: z.enum([...Status.options, 'unreported']),
+      status: z.enum([...WorkStatus.options, 'unreported']),
     }),
   ),
   /** Counts the work and goals that were added during the year, except those that the chair included in the lists. */

@@ -4,7 +4,7 @@ import type { CostedPlan } from '#shared/upgrade/budgets/kept.ts'
 import { isReleased } from '#shared/upgrade/budgets/reread.ts'
 import { BUDGET_UPGRADES, type Costing } from '#shared/upgrade/budgets/steps.ts'
 import { upgrade } from '#shared/upgrade/step.ts'
-import type { Entry } from './total.ts'
+import type { BudgetEntry } from './total.ts'
 
 export type { CostedPlan, KeptBudgets } from '#shared/upgrade/budgets/kept.ts'
 export { unsaidFields } from '#shared/upgrade/budgets/reread.ts'
@@ -18,6 +18,6 @@ export const mayKeepBudgets = ({ monthly, goals }: Plan): boolean => [...monthly
 
 /** Whether any goal or item has a figure that its words do not give today. */
 export function hasKeptBudgets({ monthly, goals }: Plan): boolean {
-  const entries: Entry[] = [...monthly, ...goals]
+  const entries: BudgetEntry[] = [...monthly, ...goals]
   return entries.some(({ kept }) => kept !== undefined)
 }

@@ -2,19 +2,19 @@
 import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { memoize } from '#shared/plan/lib/memoize.ts'
 import type { Amount, Goal, MonthlyItem, Plan, Sum, TotalSum } from '#shared/plan/plan.ts'
-import { add, budgetedEntries, combinationOf, costOf, sumsOf } from '../reader/sums.ts'
+import { add, budgetedEntries, combinationOf, costOf, sumsByCurrency } from '../reader/sums.ts'
 import { currencyKey, moneyIn } from '../reader/values.ts'
 import { showAmount } from '../render/notes.ts'
 import type { BudgetTotal, Combination, LEFT_OUT } from './schema.ts'
 
-export type Entry = (Goal | MonthlyItem) & {
+export type BudgetEntry = (Goal | MonthlyItem) & {
   /** Set by reread.ts if the adopted words give another sum than the frozen one. */
   isReread?: boolean
   /** Set by kept.ts if the year keeps another `cost` than the `current` one that the words give. */
   kept?: { cost: Amount | null; current: Amount | null }
 }
 /** What each counted goal and item adds to the total. */
-export type Costs = ReadonlyMap<Entry, Amount>
+export type Costs = ReadonlyMap<BudgetEntry, Amount>
 
 /** The total is taken again after each edit, and a plan's budgets are mostly the same few words. */
 const comparatorsIn = memoize((words): Amount['comparator'][] =>
@@ -22,7 +22,7 @@ const comparatorsIn = memoize((words): Amount['comparator'][] =>
 )
 
 /** An entry's budget as the text has it, or as a member corrected it; '' for none. */
-export function budgetWords({ amount, words, fixed, kept }: Entry, lang: Plan['lang']): string {
+export function budgetWords({ amount, words, fixed, kept }: BudgetEntry, lang: Plan['lang']): string {
   const written = fixed.includes('amount') ? undefined : words?.budget
   if (kept && written) return written
   // A cell leaves its unit to the column, and prose may state a rate or a bound apart from its figure.
@@ -32,15 +32,18 @@ export function budgetWords({ amount, words, fixed, kept }: Entry, lang: Plan['l
   return isWhole ? (written ?? '') : showAmount(amount, lang)
 }
 
-export type LeftOut = (typeof LEFT_OUT)[number]
+export type LeftOutReason = (typeof LEFT_OUT)[number]
 
-type EntryBudgets = Pick<BudgetTotal, 'notes'> & { costs: Costs; leftOut: ReadonlyMap<Entry, LeftOut> }
+type EntryBudgets = Pick<BudgetTotal, 'notes'> & {
+  costs: Costs
+  leftOut: ReadonlyMap<BudgetEntry, LeftOutReason>
+}
 
 function entryBudgets(plan: Plan): EntryBudgets {
-  const costs = new Map<Entry, Amount>()
-  const leftOut = new Map<Entry, LeftOut>()
+  const costs = new Map<BudgetEntry, Amount>()
+  const leftOut = new Map<BudgetEntry, LeftOutReason>()
   const notes: BudgetTotal['notes'] = []
-  const entries: Entry[] = budgetedEntries(plan)
+  const entries: BudgetEntry[] = budgetedEntries(plan)
   for (const entry of entries) {
     const { block } = entry
     const words = budgetWords(entry, plan.lang)
@@ -74,7 +77,7 @@ export function totalBudget(plan: Plan): BudgetTotal & EntryBudgets & { combinat
     ...(combination === 'included' ? [] : entries.costs.values()),
     ...(combination === 'undecided' ? [] : costs),
   ]
-  const sums = sumsOf(counted).map((total) => {
+  const sums = sumsByCurrency(counted).map((total) => {
     const subtotal = (amounts: readonly Amount[]): Amount | null => {
       const alike = amounts.filter(({ unit }) => currencyKey(unit) === currencyKey(total.unit))
       return alike.length > 0 ? add(alike, total.unit) : null
@@ -87,7 +90,7 @@ export function totalBudget(plan: Plan): BudgetTotal & EntryBudgets & { combinat
   return {
     ...entries,
     sums,
-    ...(costs.length > 0 && { otherCosts: { sums: sumsOf(costs), combination } }),
+    ...(costs.length > 0 && { otherCosts: { sums: sumsByCurrency(costs), combination } }),
     notes: [...entries.notes, ...uncounted],
     combination,
   }

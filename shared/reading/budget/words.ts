@@ -1,9 +1,9 @@
 import type { Amount, Plan } from '#shared/plan/plan.ts'
-import { sumsOf } from '../reader/sums.ts'
+import { sumsByCurrency } from '../reader/sums.ts'
 import { showAmount } from '../render/notes.ts'
 import { type CostedPlan, hasKeptBudgets } from './kept.ts'
 import { type BudgetTotal, LEFT_OUT } from './schema.ts'
-import type { Entry } from './total.ts'
+import type { BudgetEntry } from './total.ts'
 
 const SIMPLIFIED = {
   total: (sums: string[]) => `所列经费合计：${sums.join('；') || '暂无法合计'}`,
@@ -95,7 +95,7 @@ function totalLine({ sums, otherCosts }: BudgetTotal, lang: Plan['lang']): strin
       showAmount(total, lang) +
       (goals && items && !otherCosts ? say.parts(showAmount(goals, lang), showAmount(items, lang)) : ''),
   )
-  const entries = sumsOf(sums.flatMap(({ goals, items }) => [goals ?? [], items ?? []].flat()))
+  const entries = sumsByCurrency(sums.flatMap(({ goals, items }) => [goals ?? [], items ?? []].flat()))
   if (!otherCosts) return say.total(totals)
   if (entries.length === 0) return say.total(totals) + say.onlyCosts
   const { combination } = otherCosts
@@ -104,7 +104,7 @@ function totalLine({ sums, otherCosts }: BudgetTotal, lang: Plan['lang']): strin
 }
 
 /** The total, then a line for each of its notes. Empty for a plan without budgets. */
-export function budgetLines(budget: BudgetTotal, lang: Plan['lang']): string[] {
+export function budgetSummaryLines(budget: BudgetTotal, lang: Plan['lang']): string[] {
   if (budget.sums.length + budget.notes.length === 0) return []
   return [
     totalLine(budget, lang) + formatLeftOut(countLeftOut(budget), lang),
@@ -113,7 +113,7 @@ export function budgetLines(budget: BudgetTotal, lang: Plan['lang']): string[] {
 }
 
 /** 更正：按原文应为4000元, beside a figure that the year keeps; '' if the words give no other. */
-export const correctionNote = ({ kept }: Entry, lang: Plan['lang']): string =>
+export const keptFigureNote = ({ kept }: BudgetEntry, lang: Plan['lang']): string =>
   kept?.current ? WORDS[lang].correction(showAmount(kept.current, lang)) : ''
 
 /** The lines below a sheet that has such figures. */

@@ -1,6 +1,6 @@
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import { type Layout, layoutFields, pageField } from '#shared/plan/blocks/layout.ts'
-import { partsOf } from '#shared/plan/blocks/sourceOf.ts'
+import { sourceOfEachBlock } from '#shared/plan/blocks/sourceOf.ts'
 import { signatureIndexes } from '../reader/frontMatter.ts'
 import { withSigners } from '../render/signatures.ts'
 
@@ -19,7 +19,7 @@ const countBreaks = (text: string): number => text.split('\n').length - 1
 /** Gives each imported block the layout of the source line on which its text starts. */
 export function alignBlocks(front: Front, blocks: readonly Block[], aligns: LineAligns): Block[] {
   if (aligns.size === 0) return [...blocks]
-  const parts = partsOf(front, blocks)
+  const parts = sourceOfEachBlock(front, blocks)
   const signature = withSigners(blocks, signatureIndexes(blocks))
   let lastLine = 0
   let unseen = 0

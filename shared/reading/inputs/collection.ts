@@ -1,7 +1,7 @@
 import { cut } from '#shared/plan/blocks/marks.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
-import { valueOf } from '#shared/plan/numbering/numerals.ts'
-import { titleOf } from '../reader/frontMatter.ts'
+import { numeralValue } from '#shared/plan/numbering/numerals.ts'
+import { cleanedTitle } from '../reader/frontMatter.ts'
 import { isTitle } from '../reader/lines.ts'
 import { TABLE } from '../reader/text.ts'
 import type { DocumentText } from './docx/document.ts'
@@ -18,12 +18,12 @@ export const isHead = (line: string): boolean => numberOf(line) !== null
 const numberOf = (line: string): number | null => {
   const match = line.length > LONGEST_HEAD ? null : HEAD.exec(line)
   const written = match?.slice(1).find((part) => part !== undefined)
-  return written === undefined ? null : valueOf(written)
+  return written === undefined ? null : numeralValue(written)
 }
 
 /** The first line of a numbered plan: its title, if that is above a bare number (某某计划 / 篇一). */
 function startOf(lines: readonly string[], head: number, after: number): number {
-  if (titleOf(lines[head]?.trim() ?? '') !== '') return head
+  if (cleanedTitle(lines[head]?.trim() ?? '') !== '') return head
   const beside = (step: 1 | -1): number => {
     let at = head + step
     while (lines[at]?.trim() === '') at += step

@@ -55,6 +55,6 @@ export function withoutExportMarks<Text extends DocumentText>(document: Text): T
   return document.isExport ? { ...document, ...withoutDraftMark(document, lines) } : document
 }
 
-/** A line of `budgetLines` below a workbook's rows. */
+/** A line of `budgetSummaryLines` below a workbook's rows. */
 export const BUDGET_NOTE =
   /^(?:所列[经經][费費]合[计計]|未[计計]入，.{4,7}|按下限[计計]入|已.通[过過]的原文重新[计計]算)：|^(?:Total of the budgets|Left out, [a-z ]+|Counted at its minimum|Recalculated from the adopted text): /u

@@ -2,7 +2,7 @@ import type { HeadingLevel } from '#shared/plan/blocks/block.ts'
 import { type Mark, splitMarkedLines, type MarkedText } from '#shared/plan/blocks/marks.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { TABLE } from '../reader/text.ts'
-import type { Cell } from './docx/cell.ts'
+import type { ImportedCell } from './docx/cell.ts'
 import type { DocumentText } from './docx/document.ts'
 import { Omissions } from './omissions.ts'
 
@@ -99,7 +99,8 @@ function marked(signed: string): MarkedText {
   return { words, marks }
 }
 
-const cellsOf = (row: string): Cell[] => row.split(/(?<!\\)\|/u).map((cell) => plainMarkdown(cell.trim()))
+const cellsOf = (row: string): ImportedCell[] =>
+  row.split(/(?<!\\)\|/u).map((cell) => plainMarkdown(cell.trim()))
 
 /** The depth of first-level headings: an answer of an assistant may begin with ### or ####. The title is one higher, alone and without a number. */
 function firstDepth(lines: readonly string[], hasTitle: boolean): number {
@@ -120,7 +121,7 @@ function firstDepth(lines: readonly string[], hasTitle: boolean): number {
 /** A Markdown text as a document: its highest heading is the title when there is one of it, else like the others; tables become tables. */
 export function markdownText(source: string): DocumentText {
   const lines: string[] = []
-  const tables: Cell[][][] = []
+  const tables: ImportedCell[][][] = []
   const headings = new Map<number, HeadingLevel>()
   const marks = new Map<number, readonly Mark[]>()
   const { body, title, others } = splitFrontMatter(source)
@@ -138,7 +139,7 @@ export function markdownText(source: string): DocumentText {
     lines.push(title)
   }
   const first = firstDepth(all, hasTitle)
-  let rows: Cell[][] = []
+  let rows: ImportedCell[][] = []
   const add = (text: MarkedText): void => {
     for (const { words, marks: own } of splitMarkedLines(text)) {
       if (own.length > 0) marks.set(lines.length, own)

@@ -7,7 +7,7 @@ import {
   withoutWholeBold,
 } from '#shared/plan/blocks/marks.ts'
 import { blockLabels } from '#shared/plan/numbering/numbering.ts'
-import { headOf, partsOf } from '#shared/plan/blocks/sourceOf.ts'
+import { headOf, sourceOfEachBlock } from '#shared/plan/blocks/sourceOf.ts'
 
 /** The looks of a document's words, by line. */
 export type LineMarks = ReadonlyMap<number, readonly Mark[]>
@@ -38,7 +38,7 @@ export function markBlocks(
   const looks: (readonly MarkType[])[] = []
   for (const [index, line] of text.split('\n').entries())
     for (const own of markTypesPerUnit(line.length + 1, marks.get(index) ?? [])) looks.push(own)
-  const parts = partsOf(front, blocks)
+  const parts = sourceOfEachBlock(front, blocks)
   const labels = blockLabels(front, blocks)
   let start = 0
   return blocks.map((block, index) => {

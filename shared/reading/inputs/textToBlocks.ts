@@ -15,7 +15,7 @@ import { isMarkdown, markdownText } from './markdown.ts'
 import { markBlocks, withMarks } from './marked.ts'
 import { placeImages, withImages, withTableImages } from './placeImages.ts'
 import { looksLikeJson, type PlanContent, readPlanJson } from './planJson.ts'
-import { readAround } from './readAround.ts'
+import { readAroundLines } from './readAroundLines.ts'
 import { takeMasthead } from './takeMasthead.ts'
 
 const SEARCH_LINES = 8
@@ -41,10 +41,10 @@ function withCentredTitle({ text, marked, aligns, marks, isExport }: DocumentTex
 }
 
 /** A JSON export has no text to interpret: it comes as finished `content`. */
-export type Source = DocumentText & { content?: PlanContent }
+export type ImportedSource = DocumentText & { content?: PlanContent }
 
 /** A file's words: a text, or a document's lines and tables. */
-export type FileText = { ok: true; document: Source } | { ok: false; why: Unreadable; at?: string }
+export type FileText = { ok: true; document: ImportedSource } | { ok: false; why: Unreadable; at?: string }
 
 /** How else a line ends: in Word's own texts, within a paragraph and after it, and on old Macs. */
 const OTHER_ENDS = /\r(?!\n)|[\v\u0085\u2028\u2029]/gu
@@ -93,7 +93,7 @@ function widthsOf(
 /** A document's words as blocks: lines are read as a plan's, tables stay tables. */
 export function blocksOfText(document: DocumentText, makeId: () => BlockId): PlanContent {
   const { text, tables, marks = new Map(), aligns = new Map(), passed = [] } = bounded(document)
-  const read = readAround(text, passed, makeId, withCentredTitle(document))
+  const read = readAroundLines(text, passed, makeId, withCentredTitle(document))
   const { front } = read
   const { images = new Map(), files } = document
   const aligned = alignBlocks(front, markBlocks(front, read.blocks, text, marks), aligns)
@@ -133,5 +133,5 @@ export function blocksOfText(document: DocumentText, makeId: () => BlockId): Pla
 }
 
 /** A whole document as a plan, with its red head. */
-export const blocksOfDocument = (document: Source, makeId: () => BlockId): PlanContent =>
+export const blocksOfDocument = (document: ImportedSource, makeId: () => BlockId): PlanContent =>
   document.content ?? takeMasthead(blocksOfText(document, makeId))

@@ -2,7 +2,7 @@ import type { Front } from '#shared/plan/blocks/block.ts'
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
 import { uncountedSums } from '../budget/total.ts'
 import { showSums } from '../budget/words.ts'
-import { balanceKindOf, sumsOf } from '../reader/sums.ts'
+import { balanceKindOf, sumsByCurrency } from '../reader/sums.ts'
 import { currencyKey } from '../reader/values.ts'
 import {
   ANNEX_COLUMNS,
@@ -12,7 +12,7 @@ import {
   COMPACT_ANNEX_ID,
 } from '../render/annex.ts'
 import { moneyWithUnit, showAmount } from '../render/notes.ts'
-import type { Table } from '../render/tree.ts'
+import type { RenderedTable } from '../render/tree.ts'
 import { sumWords } from '../table/costRows.ts'
 import { boundNote, costNote, PRINTED_WORDS, printedRows } from '../table/printedRows.ts'
 import { capitalised, compactTitle } from '../table/shortTitle.ts'
@@ -26,8 +26,8 @@ type SumRow = { name: string; amount: Amount; note: string }
 function sumRows({ rows, totals, costs, combination, lang }: TaskTable, plan: Plan): SumRow[] {
   const words = PRINTED_WORDS[lang]
   const [uncounted, stated] = [uncountedSums(plan).length, plan.budget?.stated?.amount]
-  const entries = sumsOf(rows.flatMap(({ cost }) => cost ?? []))
-  const others = sumsOf(costs.map(({ amount }) => amount))
+  const entries = sumsByCurrency(rows.flatMap(({ cost }) => cost ?? []))
+  const others = sumsByCurrency(costs.map(({ amount }) => amount))
   const named = (name: string, sums: readonly Amount[], notes: readonly string[] = []): SumRow[] =>
     sums.map((amount, at) => ({
       name,
@@ -52,7 +52,7 @@ function costsWorking({ costs, lang }: TaskTable, { budget }: Plan): string {
   const totals = [...(budget?.subtotals ?? []), budget?.stated].flatMap((total) =>
     total && !balanceKindOf(total) ? total.amount : [],
   )
-  const workings = sumsOf(costs.map(({ amount }) => amount)).flatMap((sum) => {
+  const workings = sumsByCurrency(costs.map(({ amount }) => amount)).flatMap((sum) => {
     const isInCurrency = ({ unit }: Amount): boolean => currencyKey(unit) === currencyKey(sum.unit)
     const parts = costs.filter(({ amount }) => isInCurrency(amount))
     const isStated =
@@ -68,11 +68,15 @@ function costsWorking({ costs, lang }: TaskTable, { budget }: Plan): string {
  * The annex's table: each entry once, in the text's order, and a total for each currency. A compact annex has short
  * titles and no empty column, and from version 2 the working of its costs.
  */
-export function annexTable(table: TaskTable, plan: Plan, front: Front): { table: Table; index: AnnexIndex } {
+export function annexTable(
+  table: TaskTable,
+  plan: Plan,
+  front: Front,
+): { table: RenderedTable; index: AnnexIndex } {
   const { rows, lang } = table
   const isCompact = front.annexForm === 'compact'
   const sums = sumRows(table, plan)
-  const totals = sumsOf(sums.map(({ amount }) => amount))
+  const totals = sumsByCurrency(sums.map(({ amount }) => amount))
   const words = PRINTED_WORDS[lang]
   const printed = printedRows(
     isCompact

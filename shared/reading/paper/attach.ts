@@ -1,11 +1,11 @@
 /** Attaches the annex to a plan's text. A Chinese plan names and numbers it as in GB/T 9704, §7.3.4 and §7.3.7. */
-import { valueOf } from '#shared/plan/numbering/numerals.ts'
+import { numeralValue } from '#shared/plan/numbering/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { NoticePart } from '../reader/frontMatter.ts'
 import { ANNEX_COLUMNS, ANNEX_IDS } from '../render/annex.ts'
 import { paragraph } from '../render/build.ts'
-import { partsOf } from '../render/parts.ts'
-import type { RenderedBlock, Table, TextBlock } from '../render/tree.ts'
+import { noticePartsByIndex } from '../render/parts.ts'
+import type { RenderedBlock, RenderedTable, TextBlock } from '../render/tree.ts'
 import { blockText, runsText, sliceRuns } from '../render/walk.ts'
 import { PRINTED_WORDS } from '../table/printedRows.ts'
 
@@ -36,7 +36,7 @@ function attachmentsIn(blocks: readonly RenderedBlock[], parts: Parts): Attachme
     const below = blocks.findIndex((block, index) => index > at && isFilled(block))
     const hasTitle = parts.get(below) === 'annexTitle' || blocks.slice(below, below + 1).some(isTitle)
     const name = head.input.slice(head[0].length) || (hasTitle ? textAt(blocks, below) : '')
-    return { at, number: head[1] ? valueOf(head[1]) : null, name: name.trim() }
+    return { at, number: head[1] ? numeralValue(head[1]) : null, name: name.trim() }
   })
 }
 
@@ -72,7 +72,7 @@ function withNote(
   text: readonly RenderedBlock[],
   name: string,
 ): { blocks: readonly RenderedBlock[]; number: number | null } {
-  const parts = partsOf(text)
+  const parts = noticePartsByIndex(text)
   const attachments = attachmentsIn(text, parts)
   const noteLines = lastNote(parts)
   const [start, last] = [noteLines[0], noteLines.at(-1)]
@@ -102,7 +102,11 @@ function withNote(
   return { blocks: blocks.toSpliced(endOfBody(text, attachments), 0, ...lines), number }
 }
 
-export function withAnnex(text: readonly RenderedBlock[], table: Table, lang: Plan['lang']): RenderedBlock[] {
+export function withAnnex(
+  text: readonly RenderedBlock[],
+  table: RenderedTable,
+  lang: Plan['lang'],
+): RenderedBlock[] {
   const { name } = PRINTED_WORDS[lang]
   const { blocks, number } = lang === 'en' ? { blocks: text, number: null } : withNote(text, name)
   const label = lang === 'en' ? 'Annex' : `附件${number ?? ''}`

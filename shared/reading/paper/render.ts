@@ -10,8 +10,8 @@ import { storedNodes } from '#shared/text/storedNodes.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
 import { readPlan } from '../reader/read.ts'
 import { withoutStruck } from '../reader/text.ts'
-import type { AnnexIndex, PrintedText } from '../render/annex.ts'
-import { type BlockContext, NO_CONTEXT, renderNode } from '../render/nodes.ts'
+import type { AnnexIndex, PrintedDocument } from '../render/annex.ts'
+import { type RenderContext, NO_RENDER_CONTEXT, renderNode } from '../render/nodes.ts'
 import { correctionNote } from '../render/notes.ts'
 import { entriesByBlock } from '../render/printedFields.ts'
 import { signatureLines } from '../render/signatures.ts'
@@ -32,7 +32,7 @@ export function blockContexts(
   blocks: readonly Block[],
   plan: Plan,
   signatureOf = signatureLines,
-): BlockContext[] {
+): RenderContext[] {
   const labels = blockLabels(front, blocks)
   const monthless = monthlessHeadings(front, blocks, plan)
   const signature = signatureOf(blocks)
@@ -41,7 +41,7 @@ export function blockContexts(
       .filter(({ source, fixed }) => source === 'block' && fixed.length > 0)
       .map((one) => [one.block, one]),
   )
-  return blocks.flatMap((block, index): BlockContext[] => {
+  return blocks.flatMap((block, index): RenderContext[] => {
     if (!TEXT_BLOCKS.includes(block.kind)) return []
     const text = monthless[index] || oneLine(labels[index]?.monthHeading ?? '').trimEnd()
     const months = (block.months ?? []).filter(Number.isInteger)
@@ -61,15 +61,15 @@ export function blockContexts(
 function missingTitle(title: string | null, blocks: readonly Block[]): RenderedBlock[] {
   if (!title || blocks.some(({ level, text }) => level === 0 || text.trim() === title)) return []
   const content = [{ type: 'text', text: title }]
-  return renderNode({ type: NODES.heading, attrs: { level: 0 }, content }, NO_CONTEXT)
+  return renderNode({ type: NODES.heading, attrs: { level: 0 }, content }, NO_RENDER_CONTEXT)
 }
 
-function renderBody(nodes: readonly NodeJson[], contexts: readonly BlockContext[]): RenderedBlock[] {
+function renderBody(nodes: readonly NodeJson[], contexts: readonly RenderContext[]): RenderedBlock[] {
   const remaining = contexts.values()
   const body = nodes.flatMap((node) =>
     renderNode(
       node,
-      TEXT_BLOCKS.includes(node.type) ? (remaining.next().value ?? NO_CONTEXT) : NO_CONTEXT,
+      TEXT_BLOCKS.includes(node.type) ? (remaining.next().value ?? NO_RENDER_CONTEXT) : NO_RENDER_CONTEXT,
     ).map((block, index) =>
       index === 0 && mayStartPage(block) ? { ...block, ...pageField(node.attrs?.['page']) } : block,
     ),
@@ -80,7 +80,7 @@ function renderBody(nodes: readonly NodeJson[], contexts: readonly BlockContext[
 }
 
 /** A plan's paper, with the typed plan that was read on the way. */
-export type RenderedPlan = PrintedText & { plan: Plan; annex?: AnnexIndex | undefined }
+export type RenderedPlan = PrintedDocument & { plan: Plan; annex?: AnnexIndex | undefined }
 
 /** `placement` replaces the plan's own setting, and `read` and `signatureOf` today's rules. Does not change `doc`. */
 export function renderPlan(

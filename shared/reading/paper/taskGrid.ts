@@ -1,7 +1,7 @@
 /** The table of a plan's annex and of the separate 任务分解表. */
 import { paragraph } from '../render/build.ts'
 import { formatMoney } from '../render/notes.ts'
-import type { Table, TableCell, TextBlock } from '../render/tree.ts'
+import type { RenderedTable, TableCell, TextBlock } from '../render/tree.ts'
 
 export type TaskGrid = {
   columns: readonly string[]
@@ -23,7 +23,7 @@ function cell(column: number, text: string, align: TextBlock['align'], isBold = 
 }
 
 /** A sum's name spans the columns before its figure. */
-export function taskGrid({ columns, rows, sums, hasNotes = true, footer }: TaskGrid): Table {
+export function taskGrid({ columns, rows, sums, hasNotes = true, footer }: TaskGrid): RenderedTable {
   const sumRows = new Set(sums.rows)
   const cells = rows.map((row, index) =>
     row.flatMap((value, column) => {

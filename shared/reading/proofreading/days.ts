@@ -3,10 +3,10 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import { daysInMonth, monthIndex, weekdayOf } from '#shared/plan/calendar/days.ts'
 import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { printChinese, valueOf } from '#shared/plan/numbering/numerals.ts'
+import { printChinese, numeralValue } from '#shared/plan/numbering/numerals.ts'
 import type { Period } from '#shared/plan/plan.ts'
 import { pattern, withFlags } from '../reader/text.ts'
-import { type Hit, plainText, rangeOf, type Rule } from './rule.ts'
+import { type ProofHit, matchableText, rangeOfMatch, type ProofRule } from './rule.ts'
 
 const NUMBER = '\\d{1,2}|[一二三四五六七八九十]{1,3}'
 const WEEKDAYS = '一二三四五六日'
@@ -26,7 +26,7 @@ const OTHER_CALENDAR = /(?:[农阴旧]历|闰)\S{0,5}$/u
 const OTHER_YEAR = /[去明上前次下来]一?年|[xX×]年/u
 
 const datesIn = memoizeWeak((block: Block): RegExpExecArray[] => {
-  const text = plainText(block)
+  const text = matchableText(block)
   return DATES.flatMap((date) => [...text.matchAll(date)]).filter(
     ({ index }) => !OTHER_CALENDAR.test(text.slice(Math.max(0, index - 8), index)),
   )
@@ -45,7 +45,7 @@ function yearIn({ from, to }: Period, month: number): number | null {
 
 const LEAP_YEAR = 2028
 
-function faultOf(block: Block, match: RegExpExecArray, period: Period): Omit<Hit, 'block'> | null {
+function faultOf(block: Block, match: RegExpExecArray, period: Period): Omit<ProofHit, 'block'> | null {
   const {
     year: writtenYear,
     month: writtenMonth = '',
@@ -53,14 +53,14 @@ function faultOf(block: Block, match: RegExpExecArray, period: Period): Omit<Hit
     day: writtenDay = '',
     weekday,
   } = match.groups ?? {}
-  const month = name ? ENGLISH_MONTHS.findIndex((one) => one === name) + 1 : valueOf(writtenMonth)
-  const day = valueOf(writtenDay)
+  const month = name ? ENGLISH_MONTHS.findIndex((one) => one === name) + 1 : numeralValue(writtenMonth)
+  const day = numeralValue(writtenDay)
   if (month === null || day === null) return null
-  const range = rangeOf(match)
+  const range = rangeOfMatch(match)
   const written = block.text.slice(range.start, range.end)
   const isMistyped = writtenYear !== undefined && writtenYear.length !== 4
   if (isMistyped || month < 1 || month > 12 || day < 1) return { kind: 'no-such-day', ...range }
-  const isOtherYear = OTHER_YEAR.test(plainText(block).slice(Math.max(0, range.start - 10), range.start))
+  const isOtherYear = OTHER_YEAR.test(matchableText(block).slice(Math.max(0, range.start - 10), range.start))
   const year = writtenYear ? Number(writtenYear) : isOtherYear ? null : yearIn(period, month)
   const last = daysInMonth(monthIndex(year ?? LEAP_YEAR, month))
   if (day > last) {
@@ -78,7 +78,7 @@ function faultOf(block: Block, match: RegExpExecArray, period: Period): Omit<Hit
   return { kind: 'weekday', ...range, replacement: written.slice(0, -1) + right, detail: String(year) }
 }
 
-export const days: Rule = ({ plan, blocks }) =>
+export const days: ProofRule = ({ plan, blocks }) =>
   blocks.flatMap((block) =>
     datesIn(block).flatMap((match) => {
       const fault = faultOf(block, match, plan.period)

@@ -1,11 +1,18 @@
 /** The figures that totals are made of. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { times, valueOf } from '#shared/plan/numbering/numerals.ts'
-import { type Hit, plainText, rangeOf } from './rule.ts'
+import { times, numeralValue } from '#shared/plan/numbering/numerals.ts'
+import { type ProofHit, matchableText, rangeOfMatch } from './rule.ts'
 
 /** `start` and `end` cover the digits. `value` includes `scale`, which is 10,000 for 万. `unit` is '' if there is none. */
-export type Figure = { block: Block; start: number; end: number; value: number; scale: number; unit: string }
+export type ProofFigure = {
+  block: Block
+  start: number
+  end: number
+  value: number
+  scale: number
+  unit: string
+}
 
 const FIGURE =
   /(?<![\d.]|\d,(?=\d{3}))(\d{1,3}(?:,\d{3})+|\d+)(\.\d+)?\s?([万千]?)(人次|[元人名次场项个期分%]?)/gu
@@ -13,13 +20,13 @@ const SCALES: Readonly<Record<string, number>> = { 万: 1e4, 千: 1e3, k: 1e3, m
 const SIGN_BEFORE = /([£$€₹]|\b(?:GBP|USD|EUR|RMB|HKD|AUD|CAD))\s?$/u
 const ENGLISH_SUFFIX = /^((?:k|m| million)\b)?(?: ?(€(?!\d)|(?:pounds|dollars|euros|yuan|GBP|USD|EUR)\b))?/u
 
-export const isMoney = ({ unit }: Figure): boolean => /^(?:元|\p{Sc}|[a-z]+)$/iu.test(unit)
+export const isMoney = ({ unit }: ProofFigure): boolean => /^(?:元|\p{Sc}|[a-z]+)$/iu.test(unit)
 
 const CHINESE_SUM =
   /(?<![\d一二两三四五六七八九十百千万零多余几数点])[一二两三四五六七八九十][一二两三四五六七八九十百千万零]*(?<=[十百千万])(?=元)/gu
 
-export const figuresIn = memoizeWeak((block: Block): Figure[] => {
-  const text = plainText(block)
+export const proofFiguresIn = memoizeWeak((block: Block): ProofFigure[] => {
+  const text = matchableText(block)
   const inDigits = [...text.matchAll(FIGURE)].map((match) => {
     const { index: start, 1: whole = '', 2: fraction = '', 3: large = '', 4: unit = '' } = match
     const end = start + whole.length + fraction.length
@@ -37,23 +44,23 @@ export const figuresIn = memoizeWeak((block: Block): Figure[] => {
     }
   })
   const inWords = [...text.matchAll(CHINESE_SUM)].flatMap((match) => {
-    const value = valueOf(match[0])
-    return value === null ? [] : [{ block, ...rangeOf(match), value, scale: 1, unit: '元' }]
+    const value = numeralValue(match[0])
+    return value === null ? [] : [{ block, ...rangeOfMatch(match), value, scale: 1, unit: '元' }]
   })
   return [...inDigits, ...inWords].toSorted((a, b) => a.start - b.start)
 })
 
-export const sumOf = (figures: readonly Figure[]): number =>
+export const sumOf = (figures: readonly ProofFigure[]): number =>
   times(
     figures.reduce((sum, { value }) => sum + value, 0),
     1,
   )
 
-const digitsOf = ({ block, start, end }: Figure): string => plainText(block).slice(start, end)
-const decimalsOf = (figure: Figure): number => digitsOf(figure).split('.')[1]?.length ?? 0
+const digitsOf = ({ block, start, end }: ProofFigure): string => matchableText(block).slice(start, end)
+const decimalsOf = (figure: ProofFigure): number => digitsOf(figure).split('.')[1]?.length ?? 0
 
 /** Whether the parts make the total. A total with decimals may be rounded to them: 4.2万 for 42,300. */
-export function addsUp(parts: readonly Figure[], total: Figure): boolean {
+export function partsMakeTotal(parts: readonly ProofFigure[], total: ProofFigure): boolean {
   const decimals = decimalsOf(total)
   const tolerance = decimals === 0 ? 0 : total.scale / 10 ** decimals / 2
   return Math.abs(sumOf(parts) - total.value) <= tolerance + 1e-6
@@ -62,7 +69,7 @@ export function addsUp(parts: readonly Figure[], total: Figure): boolean {
 const MAX_TERMS = 6
 
 /** The finding on a total, with the sum of its parts written in its style. */
-export function wrongTotal(parts: readonly Figure[], total: Figure): Hit {
+export function wrongTotal(parts: readonly ProofFigure[], total: ProofFigure): ProofHit {
   const { block, start, end, scale } = total
   const write = (value: number): string =>
     times(value, 1 / scale).toLocaleString('en', {

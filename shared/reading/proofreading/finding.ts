@@ -23,7 +23,7 @@ export type Family = keyof typeof FAMILIES
 export type ProofKind = (typeof FAMILIES)[Family][number]
 
 /** Words in a block's text. `replacement` is absent where only the author knows what is right. */
-export type Place = { block: BlockId; start: number; text: string; replacement?: string }
+export type ProofPlace = { block: BlockId; start: number; text: string; replacement?: string }
 
 /** A fault, with every place where it occurs. The sentences are in words.ts. */
 export type ProofFinding = {
@@ -33,7 +33,7 @@ export type ProofFinding = {
   /** The first place with the words around it: an exact substring of its block. */
   quote: string
   quoteStart: number
-  places: readonly [Place, ...Place[]]
+  places: readonly [ProofPlace, ...ProofPlace[]]
   /** What the message names besides the words themselves, such as a sum. */
   detail: string
   /** Identifies the fault across edits elsewhere, so that it stays ignored. */

@@ -2,7 +2,7 @@
 import { standardNumber, typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { fullWidthEdits } from '#shared/text/punctuation.ts'
 import type { ProofKind } from './finding.ts'
-import { blockRule, type Hit, rangeOf, type Rule } from './rule.ts'
+import { blockRule, type ProofHit, rangeOfMatch, type ProofRule } from './rule.ts'
 
 /** `fix` gets the match as written, and its groups as matched. It returns null where the form is right after all. */
 type Form = {
@@ -50,7 +50,7 @@ const FORMS: readonly Form[] = [
 const chineseForms = blockRule((text, block) => {
   const forms = FORMS.flatMap(({ kind, pattern, fix }) =>
     [...text.matchAll(pattern)].flatMap((match) => {
-      const { start, end } = rangeOf(match)
+      const { start, end } = rangeOfMatch(match)
       const replacement = fix(block.text.slice(start, end), match.slice(1))
       return replacement === null ? [] : [{ kind, start, end, replacement }]
     }),
@@ -71,8 +71,8 @@ const chineseForms = blockRule((text, block) => {
 })
 
 /** A number before a heading or entry is not part of its text, so its place is empty and `detail` names it. */
-const numberForms: Rule = ({ blocks, labels }) =>
-  blocks.flatMap((block, index): Hit[] => {
+const numberForms: ProofRule = ({ blocks, labels }) =>
+  blocks.flatMap((block, index): ProofHit[] => {
     const typed = block.kind === 'paragraph' ? (typedNumber(block.text)?.text ?? '') : ''
     const number = typed || (labels[index]?.number ?? '')
     const right = number && standardNumber(number)
@@ -92,7 +92,7 @@ const numberForms: Rule = ({ blocks, labels }) =>
   })
 
 /** Taiwan and Hong Kong do put 、 between quotations. */
-export const forms: Rule = (text) => {
+export const forms: ProofRule = (text) => {
   if (text.plan.lang === 'en') return []
   const numbers = numberForms(text)
   const numberEnds = new Map(numbers.map(({ block, end }) => [block, end]))

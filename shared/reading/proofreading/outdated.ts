@@ -1,7 +1,7 @@
 /** Past congresses and five-year plans, and repealed or misnamed laws. These findings ask, and never rewrite. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { valueOf } from '#shared/plan/numbering/numerals.ts'
+import { numeralValue } from '#shared/plan/numbering/numerals.ts'
 import { pattern, withFlags } from '../reader/text.ts'
 import {
   CHECKED,
@@ -12,7 +12,7 @@ import {
   type Terms,
   UNION_CONGRESSES,
 } from './lists/dated.ts'
-import { type Hit, plainText, rangeOf, type Rule } from './rule.ts'
+import { type ProofHit, matchableText, rangeOfMatch, type ProofRule } from './rule.ts'
 import { inScript } from './script.ts'
 
 const TEENS = '十[一二三四五六七八九]'
@@ -68,20 +68,20 @@ const SERIES: readonly Series[] = [
 /** The clause looks back, or is about the change itself. */
 const LOOKS_BACK = /以来|回顾|总结|过去|收官|圆满|结束|荣获|被评为|结题|废止|修订为|取代|原《/u
 
-const clauseAround = (text: string, { start, end }: Pick<Hit, 'start' | 'end'>): string =>
+const clauseAround = (text: string, { start, end }: Pick<ProofHit, 'start' | 'end'>): string =>
   (text
     .slice(Math.max(0, start - 30), start)
     .split(/[，,。；;]/u)
     .at(-1) ?? '') + (text.slice(start, end + 30).split(/[，,。；;]/u)[0] ?? '')
 
-type Mention = Omit<Hit, 'kind'> & { subject: Series | 'law'; name: string }
+type Mention = Omit<ProofHit, 'kind'> & { subject: Series | 'law'; name: string }
 
 const mentionsIn = memoizeWeak((block: Block): Mention[] => {
-  const text = plainText(block)
+  const text = matchableText(block)
   const find = (subject: Mention['subject'], mention: RegExp): Mention[] =>
     [...text.matchAll(mention)].map((match) => ({
       block,
-      ...rangeOf(match),
+      ...rangeOfMatch(match),
       subject,
       name: match.slice(1).join(''),
     }))
@@ -96,10 +96,15 @@ const RIGHT_TITLES = new Map(
 )
 
 /** A plan is judged by its own start, and one without a year by the table's date. */
-export const outdated: Rule = ({ plan, blocks }) => {
+export const outdated: ProofRule = ({ plan, blocks }) => {
   const month = plan.period.from ?? plan.signedOn ?? CHECKED
   const mentions = blocks.flatMap(mentionsIn)
-  const ask = ({ block, start, end }: Mention, kind: Hit['kind'], group: string, detail: string): Hit => ({
+  const ask = (
+    { block, start, end }: Mention,
+    kind: ProofHit['kind'],
+    group: string,
+    detail: string,
+  ): ProofHit => ({
     kind,
     block,
     start,
@@ -112,7 +117,8 @@ export const outdated: Rule = ({ plan, blocks }) => {
     const names = series.terms.map(([name]) => name)
     const current = series.terms.findLastIndex(([, since]) => since <= month)
     // A plan that names the current term, or a later one, names the earlier ones on purpose.
-    if (own.some(({ name }) => (valueOf(name) ?? 0) >= (valueOf(names[current] ?? '') ?? 0))) return []
+    if (own.some(({ name }) => (numeralValue(name) ?? 0) >= (numeralValue(names[current] ?? '') ?? 0)))
+      return []
     const now = series.name(names[current] ?? '')
     return own.filter(({ name }) => names.includes(name)).map((one) => ask(one, series.kind, now, now))
   })

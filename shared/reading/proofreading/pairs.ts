@@ -1,7 +1,7 @@
 /** Quotation marks and brackets without their other half. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { type Hit, plainText, type Rule } from './rule.ts'
+import { type ProofHit, matchableText, type ProofRule } from './rule.ts'
 
 const OPENERS = '“‘「『（(《〈【〔['
 const CLOSERS = '”’」』）)》〉】〕]'
@@ -30,7 +30,7 @@ function isNoBracket(text: string, at: number): boolean {
 const MAX_QUOTED = 30
 
 const unpairedIn = memoizeWeak((block: Block): Unpaired => {
-  const text = plainText(block)
+  const text = matchableText(block)
   const stacks = new Map<number, Mark[]>()
   const close: Mark[] = []
   for (const { 0: mark, index: at } of text.matchAll(MARK)) {
@@ -70,9 +70,9 @@ const unpairedIn = memoizeWeak((block: Block): Unpaired => {
 /** A quotation, or a line that was broken in copying, may close this many blocks later. */
 const MAX_DISTANCE = 2
 
-export const unpairedMarks: Rule = ({ blocks }) => {
+export const unpairedMarks: ProofRule = ({ blocks }) => {
   const all = blocks.map(unpairedIn)
-  return blocks.flatMap((block, index): Hit[] => {
+  return blocks.flatMap((block, index): ProofHit[] => {
     const { open, close, reversed } = unpairedIn(block)
     if (open.length + close.length + reversed.length === 0) return []
     const closedLater = new Set(

@@ -1,6 +1,6 @@
 import { maskedYearIn } from '#shared/plan/check/maskedYear.ts'
 import { withFlags } from '../reader/text.ts'
-import { blockRule, rangeOf } from './rule.ts'
+import { blockRule, rangeOfMatch } from './rule.ts'
 
 const HAN = String.raw`\p{Script=Han}`
 const NAMED = '(?:学校|[小中大]学|学院|医院|公司|集团|单位|街道|同志|[市县区镇乡村局厂省])'
@@ -26,7 +26,7 @@ const SIGNED_BY_HAND = /签[名字章]|盖章|[Ss]ignature/u
 /** What a template left to fill in. Masked years are the finding `masked-year`. */
 export const placeholders = blockRule((text) =>
   [...text.matchAll(PLACEHOLDER)].flatMap((match) => {
-    const { start, end } = rangeOf(match)
+    const { start, end } = rangeOfMatch(match)
     const around = text.slice(Math.max(0, start - 3), end + 3)
     const isYear = /^\s?学?年/u.test(text.slice(end, end + 3)) && maskedYearIn(around) !== null
     const isAnswer = match[0].startsWith('TB') && /[:：] ?$/u.test(text.slice(Math.max(0, start - 2), start))

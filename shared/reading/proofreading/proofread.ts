@@ -8,14 +8,14 @@ import { unpairedMarks } from './pairs.ts'
 import { placeholders } from './placeholders.ts'
 import { proseTotals } from './proseTotals.ts'
 import { repeatedSentences } from './repeatedSentences.ts'
-import { findingsOfHits, type ProofText, type Rule } from './rule.ts'
+import { findingsOfHits, type ProofText, type ProofRule } from './rule.ts'
 import { numberedSeries } from './series.ts'
 import { splitSentences } from './splitSentences.ts'
 import { tableTotals } from './tableTotals.ts'
 import { webClutter } from './webClutter.ts'
 import { doubledWords, wrongWords } from './wording.ts'
 
-const RULES: readonly Rule[] = [
+const RULES: readonly ProofRule[] = [
   placeholders,
   tableTotals,
   proseTotals,

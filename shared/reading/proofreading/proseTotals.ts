@@ -1,7 +1,7 @@
 /** Totals in running text: after their parts (…，合计5万元) or before them (共5万元，其中…), also over several lines. */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { addsUp, type Figure, figuresIn, isMoney, sumOf, wrongTotal } from './figures.ts'
-import { type Hit, plainText, type Rule } from './rule.ts'
+import { partsMakeTotal, type ProofFigure, proofFiguresIn, isMoney, sumOf, wrongTotal } from './figures.ts'
+import { type ProofHit, matchableText, type ProofRule } from './rule.ts'
 
 const TOTAL_WORD =
   /(?:[合共总]计|总共|一共|总额|总预算|总支出|总经费|总费用|共需?)(?:经费|费用|金额|支出|预算|资金|安排|投入|人民币|[为是需:：¥￥\s]){0,4}$/u
@@ -29,41 +29,42 @@ const BRACKETED_SUM = /[（(][^)）]*\d\s?万?元/u
 /** The list does not claim to be whole. */
 const OPEN_ENDED = /等|其余|剩余|余下|主要|重点|including|of which|\betc\b|\brest\b/u
 
-const textBefore = ({ block, start }: Figure): string =>
-  plainText(block).slice(Math.max(0, start - 48), start)
-const textAfter = ({ block, end }: Figure): string => plainText(block).slice(end, end + 24)
-const isTotal = (figure: Figure): boolean =>
+const textBefore = ({ block, start }: ProofFigure): string =>
+  matchableText(block).slice(Math.max(0, start - 48), start)
+const textAfter = ({ block, end }: ProofFigure): string => matchableText(block).slice(end, end + 24)
+const isTotal = (figure: ProofFigure): boolean =>
   (figure.unit === '元' ? TOTAL_WORD : isMoney(figure) ? ENGLISH_TOTAL_WORD : STRICT_TOTAL_WORD).test(
     textBefore(figure),
   )
-const opensBreakdown = (figure: Figure): boolean =>
+const opensBreakdown = (figure: ProofFigure): boolean =>
   BREAKDOWN.test(textAfter(figure)) ||
   (isTotal(figure) && /^(?:[万千]?[元分]|k?)[：:]/u.test(textAfter(figure)))
 const isPlain = (text: string): boolean =>
   !NOT_PLAIN.test(text.replace(/各[项类]/gu, '')) && !ENGLISH_NOT_PLAIN.test(text)
 
-const moneyFiguresIn = (block: Block): Figure[] => (block.cell ? [] : figuresIn(block).filter(isMoney))
+const moneyFiguresIn = (block: Block): ProofFigure[] =>
+  block.cell ? [] : proofFiguresIn(block).filter(isMoney)
 
 /** The amount of a line in a list: its only one, or the result that it ends with. */
-function amountOf(block: Block): Figure | undefined {
+function amountOf(block: Block): ProofFigure | undefined {
   const sums = moneyFiguresIn(block)
   const last = sums.at(-1)
   if (last === undefined) return undefined
   const isResult = /(?:[计共=＝]|共需)[:：\s]?$/u.test(textBefore(last))
-  if (isResult) return TOTAL_LINE.test(plainText(block)) && sums.length === 1 ? undefined : last
-  return sums.length === 1 && isPlain(plainText(block)) && !isTotal(last) ? last : undefined
+  if (isResult) return TOTAL_LINE.test(matchableText(block)) && sums.length === 1 ? undefined : last
+  return sums.length === 1 && isPlain(matchableText(block)) && !isTotal(last) ? last : undefined
 }
 
 /** The amounts of the lines next to a total. Empty if one of them cannot be determined. */
-function listedFrom(blocks: readonly Block[], index: number, step: 1 | -1): Figure[] {
-  const parts: Figure[] = []
+function listedFrom(blocks: readonly Block[], index: number, step: 1 | -1): ProofFigure[] {
+  const parts: ProofFigure[] = []
   if (blocks[index]?.cell) return parts
   for (let at = index + step, block = blocks[at]; block !== undefined; block = blocks[(at += step)]) {
     const amount = amountOf(block)
     if (amount !== undefined) parts.push(amount)
     else if (
       moneyFiguresIn(block).some((figure) => !isTotal(figure)) &&
-      !BREAKDOWN.test(plainText(block).slice(-8))
+      !BREAKDOWN.test(matchableText(block).slice(-8))
     )
       return []
     else if (block.text.trim() !== '') {
@@ -77,26 +78,30 @@ function listedFrom(blocks: readonly Block[], index: number, step: 1 | -1): Figu
   return inOrder(parts, step)
 }
 
-const inOrder = (parts: readonly Figure[], step: 1 | -1): Figure[] =>
+const inOrder = (parts: readonly ProofFigure[], step: 1 | -1): ProofFigure[] =>
   step === 1 ? [...parts] : parts.toReversed()
 
 /** A total may be of the last parts only. */
-const endsUp = (parts: readonly Figure[], total: Figure): boolean => {
+const endsUp = (parts: readonly ProofFigure[], total: ProofFigure): boolean => {
   let sum = 0
   return (
-    addsUp(parts, total) ||
-    parts.toReversed().some(({ value }) => addsUp([{ ...total, value: (sum += value) }], total))
+    partsMakeTotal(parts, total) ||
+    parts.toReversed().some(({ value }) => partsMakeTotal([{ ...total, value: (sum += value) }], total))
   )
 }
 
 /** Some sums are in brackets, but not each: 春游（5000元）、慰问（3000元） are parts. */
-function hasAside(span: string, parts: readonly Figure[]): boolean {
+function hasAside(span: string, parts: readonly ProofFigure[]): boolean {
   const bracketed = span.split(/[)）]/u).filter((piece) => BRACKETED_SUM.test(piece)).length
   return bracketed > 0 && bracketed !== parts.length
 }
 
-function checkAfterParts(total: Figure, earlier: readonly Figure[], listed: () => Figure[]): Hit | null {
-  const text = plainText(total.block)
+function checkAfterParts(
+  total: ProofFigure,
+  earlier: readonly ProofFigure[],
+  listed: () => ProofFigure[],
+): ProofHit | null {
+  const text = matchableText(total.block)
   const sentence = Math.max(text.lastIndexOf('。', total.start), text.lastIndexOf('. ', total.start)) + 1
   const inSentence = earlier.filter(({ start }) => start >= sentence)
   const own = inSentence.length > 0 || !isMoney(total) ? inSentence : earlier
@@ -117,8 +122,12 @@ function checkAfterParts(total: Figure, earlier: readonly Figure[], listed: () =
   return total.value > 2 * sumOf(parts) && total.value !== 10 * sumOf(parts) ? null : wrongTotal(parts, total)
 }
 
-function checkBreakdown(total: Figure, later: readonly Figure[], listed: () => Figure[]): Hit | null {
-  const text = plainText(total.block)
+function checkBreakdown(
+  total: ProofFigure,
+  later: readonly ProofFigure[],
+  listed: () => ProofFigure[],
+): ProofHit | null {
+  const text = matchableText(total.block)
   const stop = text.indexOf('。', total.end + 12)
   const span = text.slice(total.start, stop < 0 ? undefined : stop)
   const own = later.filter(({ start }) => start < total.start + span.length)
@@ -136,7 +145,7 @@ function checkBreakdown(total: Figure, later: readonly Figure[], listed: () => F
     hasAside(span.replace(/^[^其]*其中/u, ''), parts)
   )
     return null
-  if (parts.some((_, count) => count > 0 && addsUp(parts.slice(0, count + 1), total))) return null
+  if (parts.some((_, count) => count > 0 && partsMakeTotal(parts.slice(0, count + 1), total))) return null
   const sum = sumOf(parts)
   const seemsWhole =
     isSplit || (!OPEN_ENDED.test(span) && sum >= (parts.length > 2 ? 0.6 : 0.8) * total.value)
@@ -146,14 +155,14 @@ function checkBreakdown(total: Figure, later: readonly Figure[], listed: () => F
 /** A paragraph with more figures is a table in disguise. */
 const MAX_FIGURES = 60
 
-export const proseTotals: Rule = ({ blocks }) =>
+export const proseTotals: ProofRule = ({ blocks }) =>
   blocks.flatMap((block, index) => {
-    const figures = figuresIn(block).filter(({ unit }) => unit !== '')
+    const figures = proofFiguresIn(block).filter(({ unit }) => unit !== '')
     if (figures.length > MAX_FIGURES) return []
-    return figures.flatMap((total): Hit[] => {
+    return figures.flatMap((total): ProofHit[] => {
       const alike = figures.filter(({ unit }) => unit === total.unit)
       const earlier = alike.filter(({ start }) => start < total.start)
-      const listed = (step: 1 | -1): Figure[] => {
+      const listed = (step: 1 | -1): ProofFigure[] => {
         const parts = listedFrom(blocks, index, step)
         return parts.every(({ unit }) => unit === total.unit) ? parts : []
       }

@@ -1,6 +1,6 @@
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { type Hit, plainText, rangeOf, type Rule } from './rule.ts'
+import { type ProofHit, matchableText, rangeOfMatch, type ProofRule } from './rule.ts'
 
 /** A sentence, without the number before it. */
 const SENTENCE =
@@ -15,20 +15,20 @@ const isTelling = (text: string): boolean =>
   !FIELD.test(text) &&
   ((text.match(/\p{Script=Han}/gu)?.length ?? 0) >= MIN_CHINESE || text.split(' ').length >= MIN_WORDS)
 
-const sentencesOf = memoizeWeak((block: Block): Hit[] =>
-  [...plainText(block).matchAll(SENTENCE)]
+const sentencesOf = memoizeWeak((block: Block): ProofHit[] =>
+  [...matchableText(block).matchAll(SENTENCE)]
     .filter(([text]) => isTelling(text))
     .map((match) => ({
       kind: 'repeated-sentence',
       block,
-      ...rangeOf(match),
+      ...rangeOfMatch(match),
       // The same work in another month is other work.
       group: `${block.months?.join() ?? ''} ${match[0].replaceAll(/[\s\p{P}]/gu, '')}`,
     })),
 )
 
 /** A sentence that the plan has already, as when two people added it to different sections. */
-export const repeatedSentences: Rule = ({ blocks }) => {
+export const repeatedSentences: ProofRule = ({ blocks }) => {
   const hits = blocks.filter(({ kind }) => kind !== 'cell' && kind !== 'heading').flatMap(sentencesOf)
   return [...Map.groupBy(hits, ({ group }) => group).values()].flatMap((same) => same.slice(1))
 }

@@ -4,13 +4,13 @@ import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { BlockLabel } from '#shared/plan/numbering/numbering.ts'
 import { narrow } from '#shared/plan/numbering/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import type { Place, ProofFinding, ProofKind } from './finding.ts'
-import { simplified } from './script.ts'
+import type { ProofPlace, ProofFinding, ProofKind } from './finding.ts'
+import { fullySimplified } from './script.ts'
 
 export type ProofText = { plan: Plan; blocks: readonly Block[]; labels: readonly BlockLabel[] }
 
 /** One occurrence of a fault. Hits of one kind with the same `group` become one finding. */
-export type Hit = {
+export type ProofHit = {
   kind: ProofKind
   block: Block
   start: number
@@ -21,27 +21,27 @@ export type Hit = {
   group?: string | undefined
 }
 
-export type Rule = (text: ProofText) => readonly Hit[]
+export type ProofRule = (text: ProofText) => readonly ProofHit[]
 
 /** A block's text for matching: Simplified, with ASCII digits and struck words blanked. Offsets are unchanged. */
-export const plainText = memoizeWeak(({ text, marks = [] }: Block): string =>
+export const matchableText = memoizeWeak(({ text, marks = [] }: Block): string =>
   marks
     .filter(({ name }) => name === 'strike')
     .reduce(
       (rest, { from, to }) => rest.slice(0, from) + '\0'.repeat(to - from) + rest.slice(to),
-      simplified(narrow(text)),
+      fullySimplified(narrow(text)),
     ),
 )
 
 /** A rule that looks at one block at a time. Unchanged blocks are not read again. */
-export function blockRule(find: (text: string, block: Block) => Omit<Hit, 'block'>[]): Rule {
+export function blockRule(find: (text: string, block: Block) => Omit<ProofHit, 'block'>[]): ProofRule {
   const hitsOf = memoizeWeak((block: Block) =>
-    find(plainText(block), block).map((hit) => ({ ...hit, block })),
+    find(matchableText(block), block).map((hit) => ({ ...hit, block })),
   )
   return ({ blocks }) => blocks.flatMap(hitsOf)
 }
 
-export const rangeOf = ({ index, 0: text }: RegExpExecArray): Pick<Hit, 'start' | 'end'> => ({
+export const rangeOfMatch = ({ index, 0: text }: RegExpExecArray): Pick<ProofHit, 'start' | 'end'> => ({
   start: index,
   end: index + text.length,
 })
@@ -49,7 +49,7 @@ export const rangeOf = ({ index, 0: text }: RegExpExecArray): Pick<Hit, 'start' 
 const CONTEXT = 14
 
 /** The hit with the nearest words of its sentence. */
-function quoteOf({ block: { text }, start, end }: Hit): Pick<ProofFinding, 'quote' | 'quoteStart'> {
+function quoteOf({ block: { text }, start, end }: ProofHit): Pick<ProofFinding, 'quote' | 'quoteStart'> {
   const before = text
     .slice(Math.max(0, start - CONTEXT), start)
     .replace(/^(?:.*[。；;！？\n]|\p{Cs})?\s*/su, '')
@@ -57,15 +57,15 @@ function quoteOf({ block: { text }, start, end }: Hit): Pick<ProofFinding, 'quot
   return { quote: before + text.slice(start, end) + after.trimEnd(), quoteStart: start - before.length }
 }
 
-const placeOf = ({ block, start, end, replacement }: Hit): Place => ({
+const placeOf = ({ block, start, end, replacement }: ProofHit): ProofPlace => ({
   block: block.id,
   start,
   text: block.text.slice(start, end),
   ...(replacement !== undefined && { replacement }),
 })
 
-export function findingsOfHits(hits: readonly Hit[]): ProofFinding[] {
-  const keyOf = (hit: Hit): string =>
+export function findingsOfHits(hits: readonly ProofHit[]): ProofFinding[] {
+  const keyOf = (hit: ProofHit): string =>
     `${hit.kind}.${hashOf(hit.group ?? `${quoteOf(hit).quote} ${hit.detail ?? ''}`).toString(36)}`
   return [...Map.groupBy(hits, keyOf)].flatMap(([key, [first, ...others]]): ProofFinding[] => {
     if (first === undefined) return []

@@ -11,7 +11,7 @@ function converter(from: 0 | 1): (text: string) => string {
 
 const [traditionalOf, simplifiedOf] = [converter(0), converter(1)]
 
-export const simplified = (text: string): string => simplifiedOf(toSimplified(text))
+export const fullySimplified = (text: string): string => simplifiedOf(toSimplified(text))
 
 /** Words of a list as a plan in this language writes them. */
 export const inScript = (text: string, lang: Plan['lang']): string =>

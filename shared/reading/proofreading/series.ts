@@ -4,19 +4,19 @@
  */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { printChinese, valueOf } from '#shared/plan/numbering/numerals.ts'
-import { type Hit, plainText, rangeOf, type Rule } from './rule.ts'
+import { printChinese, numeralValue } from '#shared/plan/numbering/numerals.ts'
+import { type ProofHit, matchableText, rangeOfMatch, type ProofRule } from './rule.ts'
 import { tablesOf } from './tables.ts'
 
 /** `start` and `end` cover the number with its marks, such as 三是. */
-type Numbered = Pick<Hit, 'block' | 'start' | 'end'> & { numeral: string }
+type Numbered = Pick<ProofHit, 'block' | 'start' | 'end'> & { numeral: string }
 
 /** Everything after a gap is misnumbered, and is one finding with it. A 1 starts a new series. */
-function misnumbered(series: readonly Numbered[]): Hit[] {
+function misnumbered(series: readonly Numbered[]): ProofHit[] {
   let due: number | null = null
   let group: string | undefined
-  return series.flatMap(({ numeral, ...place }): Hit[] => {
-    const value = valueOf(numeral)
+  return series.flatMap(({ numeral, ...place }): ProofHit[] => {
+    const value = numeralValue(numeral)
     due = value === 1 ? 1 : due && due + 1
     if (due === null || due === value || due > 99) {
       group = undefined
@@ -24,7 +24,7 @@ function misnumbered(series: readonly Numbered[]): Hit[] {
     }
     const { block, start, end } = place
     group ??= block.text.slice(Math.max(0, start - 10), end + 10) + block.id
-    const at = plainText(block).indexOf(numeral, start)
+    const at = matchableText(block).indexOf(numeral, start)
     const right = /\d/u.test(numeral) ? String(due) : printChinese(due)
     const replacement = block.text.slice(start, at) + right + block.text.slice(at + numeral.length, end)
     return [{ kind: 'numbering', ...place, replacement, group }]
@@ -33,9 +33,9 @@ function misnumbered(series: readonly Numbered[]): Hit[] {
 
 const finder = (pattern: RegExp): ((block: Block) => Numbered[]) =>
   memoizeWeak((block) =>
-    [...plainText(block).matchAll(pattern)].map((match) => ({
+    [...matchableText(block).matchAll(pattern)].map((match) => ({
       block,
-      ...rangeOf(match),
+      ...rangeOfMatch(match),
       numeral: match[1] ?? '',
     })),
   )
@@ -60,13 +60,19 @@ function pointSeries(blocks: readonly Block[]): Numbered[][] {
 
 const serialColumns = (blocks: readonly Block[]): Numbered[][] =>
   tablesOf(blocks).map(([header = [], ...rows]) => {
-    const column = header.find((cell) => /^(?:序\s?号|No\.?)$/u.test(plainText(cell).trim()))?.cell?.column
+    const column = header.find((cell) => /^(?:序\s?号|No\.?)$/u.test(matchableText(cell).trim()))?.cell
+      ?.column
     const cells = rows.flat().filter(({ cell }) => cell?.column === column && column !== undefined)
-    const numbered = cells.filter((cell) => /^\d{1,2}$/u.test(plainText(cell)))
-    return numbered.map((block) => ({ block, start: 0, end: block.text.length, numeral: plainText(block) }))
+    const numbered = cells.filter((cell) => /^\d{1,2}$/u.test(matchableText(cell)))
+    return numbered.map((block) => ({
+      block,
+      start: 0,
+      end: block.text.length,
+      numeral: matchableText(block),
+    }))
   })
 
-export const numberedSeries: Rule = ({ blocks }) =>
+export const numberedSeries: ProofRule = ({ blocks }) =>
   [
     ...pointSeries(blocks),
     ...blocks.map(bracketsIn),

@@ -1,8 +1,8 @@
 import { clutterBlocks } from '../inputs/clutter.ts'
-import type { Rule } from './rule.ts'
+import type { ProofRule } from './rule.ts'
 
 /** Lines of a copied web page, as one finding. Its fix removes the blocks. */
-export const webClutter: Rule = ({ blocks, labels }) => {
+export const webClutter: ProofRule = ({ blocks, labels }) => {
   const found = clutterBlocks(blocks, labels)
   const group = found.map(({ block }) => block.text).join('\n')
   return found.map(({ block, start }) => ({

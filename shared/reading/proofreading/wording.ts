@@ -1,7 +1,7 @@
 /** Doubled words, and words and idioms that are written wrongly. */
 import { pattern, withFlags, words } from '../reader/text.ts'
 import { WRONG_WORDS } from './lists/wrongWords.ts'
-import { blockRule, rangeOf, type Rule } from './rule.ts'
+import { blockRule, rangeOfMatch, type ProofRule } from './rule.ts'
 import { inScript } from './script.ts'
 
 const ENTRIES = new Map(
@@ -21,14 +21,14 @@ const overlaps = (text: string, word: string, start: number, end: number): boole
 
 const misspelt = blockRule((text) =>
   [...text.matchAll(WRONG)].flatMap((match) => {
-    const { start, end } = rangeOf(match)
+    const { start, end } = rangeOfMatch(match)
     const entry = ENTRIES.get(match[0])
     if (entry === undefined || entry.innocent.some((word) => overlaps(text, word, start, end))) return []
     return [{ kind: 'wrong-word', start, end, replacement: entry.right, group: match[0] }]
   }),
 )
 
-export const wrongWords: Rule = (text) =>
+export const wrongWords: ProofRule = (text) =>
   misspelt(text).flatMap((hit) => {
     const replacement = inScript(hit.replacement ?? '', text.plan.lang)
     // Both spellings may be one in Traditional characters.
@@ -65,7 +65,7 @@ const isQuoted = (text: string, start: number): boolean =>
 export const doubledWords = blockRule((text, block) => {
   const keep = (match: RegExpExecArray, length: number) => ({
     kind: 'doubled' as const,
-    ...rangeOf(match),
+    ...rangeOfMatch(match),
     replacement: block.text.slice(match.index, match.index + length),
   })
   const isSlip = ({ 1: word = '', index }: RegExpExecArray): boolean =>

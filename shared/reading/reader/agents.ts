@@ -1,6 +1,6 @@
 /** Who a sentence says will do its work. These names are too unsure to be read, so they are offered or compared. */
 import { matchesOf } from './fields/spans.ts'
-import { namesWork } from './items/workWords.ts'
+import { soundsLikeWork } from './items/workWords.ts'
 import { NOT_A_PERSON, PRONOUNS } from './phrases/people.ts'
 import { timesIn } from './phrases/times.ts'
 import type { Span } from './text/clauses.ts'
@@ -44,7 +44,7 @@ export function subjectsOfWill(written: string, isCommonWord: (word: string) => 
   )
   return matchesOf(text, BEFORE_WILL).filter(({ start, end }) => {
     const name = text.slice(start, end)
-    if (NOT_A_PERSON.test(name) || MONEY.test(name) || namesWork(name)) return false
+    if (NOT_A_PERSON.test(name) || MONEY.test(name) || soundsLikeWork(name)) return false
     if (name.includes(' ')) return !name.split(' ').every(isCommonWord)
     const opensSentence = !/[\p{L},] *$/u.test(written.slice(0, start))
     return (

@@ -21,7 +21,7 @@ import { dottedValue, gluedNumber, LINES_TO_NEXT } from './lines/gluedNumbers.ts
 import { isPeriodLine } from './front/period.ts'
 import { eventTime, isPartOfEvent } from './items/eventTime.ts'
 import { labelledTime } from './items/records.ts'
-import { isListLine, routineHeadingOf } from './items/routine.ts'
+import { startsWithListMarker, routineHeadingOf } from './items/routine.ts'
 import { SCHEME_BLOCKS, schemeOf } from './items/scheme.ts'
 import type { LineRange } from './text/lines.ts'
 import { trimTrailing } from './text/clauses.ts'
@@ -30,7 +30,7 @@ import { monthPhrases } from './phrases/dates.ts'
 import { englishDate } from './phrases/english.ts'
 import { monthHeadingOf } from './phrases/monthHeadings.ts'
 import { thirdIn } from './phrases/thirds.ts'
-import { daysOf } from './phrases/when.ts'
+import { daysInCell } from './phrases/when.ts'
 import type { readBlock } from './readBlock.ts'
 import { NO_COLUMNS, NO_MONTHS, type ReaderState } from './items/readerState.ts'
 import type { Twin } from './twins.ts'
@@ -202,7 +202,7 @@ function datesHeading({ datedLevel, isHeadingDated }: ReaderState, { kind, text 
 /** Unnumbered prose under the title, until the first heading. A plan without headings soon comes to its work. */
 function isIntroduction(state: ReaderState, { text }: Block, index: number, label?: BlockLabel): boolean {
   const isOpening = !state.hasSection && state.sectionKind === 'other' && index < INTRODUCTION_BLOCKS
-  return isOpening && !label?.number && !isListLine(text)
+  return isOpening && !label?.number && !startsWithListMarker(text)
 }
 
 function countBlock(counts: SectionCounts | undefined, { kind }: Block): void {
@@ -240,7 +240,9 @@ export function readRun(
     const routine = isHeading || isParagraph ? routineHeadingOf(block.text) : null
     // A yearly list holds goals, not recurring items.
     if (routine?.every === 'year') state.recurrence = null
-    else state.recurrence = routine ?? (isParagraph && isListLine(block.text) ? state.recurrence : null)
+    else
+      state.recurrence =
+        routine ?? (isParagraph && startsWithListMarker(block.text) ? state.recurrence : null)
     const listMonths = monthsOfList(blocks, index)
     const numberLength = enterList(state, blocks.slice(index, index + 1 + LINES_TO_NEXT), label, listMonths)
     if (isHeading) {
@@ -255,7 +257,7 @@ export function readRun(
     }
     if (label?.monthHeading) {
       state.part = headingPart(label.monthHeading)
-      state.day = daysOf(label.monthHeading.replace(LIST_NUMBER, ''))
+      state.day = daysInCell(label.monthHeading.replace(LIST_NUMBER, ''))
     }
 
     const event = isHeading ? eventTime(blocks, index) : null

@@ -6,7 +6,7 @@ export {
   followParts,
   isDecided,
   lapseOf,
-  type Part,
+  type LinePart,
   type RowPart,
   rowParts,
   sumParts,

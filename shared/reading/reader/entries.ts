@@ -6,7 +6,7 @@ export { doubtedField, isDoubtful } from './fields/doubts.ts'
 export { isEventLine } from './fields/eventEntries.ts'
 export { areGuessedOwners, isGuessedFrequency, isTimeInName } from './fields/guesses.ts'
 export { answerFor, maskFields, rowOfAnswer } from './fields/namedOwners.ts'
-export type { Placed } from './fields/placed.ts'
+export type { PlacedEntry } from './fields/placed.ts'
 export { fieldLinesBelow, isClock, MAX_FIELD_LINES } from './fields/readFields.ts'
 export {
   type FieldSpans,
@@ -29,20 +29,20 @@ export {
   type FieldValues,
   hasValues,
   parseField,
-  valuesIn,
+  fieldValuesIn,
 } from './fields/values.ts'
 export { keptPeriod, usualPeriod, withBasis } from './front/keptPeriod.ts'
 export { conventionsOf } from './phrases/conventions.ts'
-export { COMMITMENT } from './goals/englishGoals.ts'
+export { ENGLISH_COMMITMENT } from './goals/englishGoals.ts'
 export { goalsIn } from './goals/goals.ts'
 export { quantitiesIn } from './goals/quantities.ts'
-export { isPending, itemOf } from './items/items.ts'
+export { saysPending, itemOf } from './items/items.ts'
 export type { NewBlock } from './items/monthRun.ts'
 export { markerLength } from './items/proseTask.ts'
-export { isSameValue } from './items/readerState.ts'
+export { isEqualByValue } from './items/readerState.ts'
 export { joinRecords } from './items/records.ts'
-export { wordsOf, type WordsOf } from './items/scheme.ts'
-export { EVENT_VERBS, namesWork, startsWithAction } from './items/workWords.ts'
+export { slicedWords, type WordsOf } from './items/scheme.ts'
+export { EVENT_VERBS, soundsLikeWork, startsWithAction } from './items/workWords.ts'
 export {
   type BlockContext,
   type BlockReading,

@@ -18,10 +18,10 @@ import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import type { PlanText } from './blockRun.ts'
 import { eventTime } from './items/eventTime.ts'
 import { timeInCell } from './phrases/when.ts'
-import { isSameValue } from './items/readerState.ts'
-import { parseTime, type Time, type TimeConventions } from './values/time.ts'
+import { isEqualByValue } from './items/readerState.ts'
+import { parseTime, type TimeValue, type TimeConventions } from './values/time.ts'
 import { timesIn } from './phrases/times.ts'
-import { monthsIn, placeDates, yearFrom } from './values/time/placeDates.ts'
+import { monthsOfSpans, placeDates, yearFrom } from './values/time/placeDates.ts'
 
 type Entry = Goal | MonthlyItem
 /** What an entry's dates depend on. `heading` is its month heading, or else the heading above it. */
@@ -35,13 +35,13 @@ type Setting = {
   conventions: TimeConventions
 }
 
-const statesYear = ({ dates }: Time): boolean => dates.some(({ year = 'any' }) => year !== 'any')
+const statesYear = ({ dates }: TimeValue): boolean => dates.some(({ year = 'any' }) => year !== 'any')
 /** Whether a time says more than one month and its part do. */
-const isExact = ({ dates }: Time): boolean =>
+const isExact = ({ dates }: TimeValue): boolean =>
   dates.length > 1 || dates.some(({ months, day, nth }) => months === undefined || (day ?? nth) !== undefined)
 
 /** Null if the year is unknown. */
-function place(time: Time, { period, range, signedIn }: Setting): DaySpan[] | null {
+function place(time: TimeValue, { period, range, signedIn }: Setting): DaySpan[] | null {
   if (range === null) {
     const [first] = time.dates
     const isStated = time.dates.some(
@@ -68,7 +68,7 @@ function underHeading(month: number | null | undefined, setting: Setting): Setti
 }
 
 /** 时间：8日, under a month. */
-const inMonths = (time: Time, months: number[]): Time =>
+const inMonths = (time: TimeValue, months: number[]): TimeValue =>
   time.months === null && months.length === 1 && time.dates.every(({ day }) => day)
     ? { ...time, months, dates: time.dates.map((date) => ({ ...date, months })) }
     : time
@@ -80,8 +80,8 @@ const OVERHANG = 2
 function ownTime(
   entry: Entry,
   setting: Setting,
-  fits: (time: Time, isField: boolean) => boolean,
-): { time: Time; spans: DaySpan[] | null } | undefined {
+  fits: (time: TimeValue, isField: boolean) => boolean,
+): { time: TimeValue; spans: DaySpan[] | null } | undefined {
   const { block, conventions, range, signedIn } = setting
   const words = entry.words?.due ?? ''
   const parsed = parseTime(words, conventions) ?? (block.kind === 'cell' ? timeInCell(words) : null)
@@ -89,7 +89,7 @@ function ownTime(
   if (words !== '' && parsed === null && entry.quote.includes(words)) return undefined
   const field = parsed && 'months' in entry ? inMonths(parsed, entry.months) : parsed
   const isField = field !== null && fits(field, true)
-  const inQuote = (text: string): Time | undefined =>
+  const inQuote = (text: string): TimeValue | undefined =>
     timesIn(text, conventions).findLast(({ time }) => fits(time, false))?.time
   const time = isField
     ? field
@@ -114,7 +114,7 @@ const sentenceBefore = ({ start }: Goal, { text }: Block): string =>
     .split('。')
     .at(-1) ?? ''
 
-const isLunar = ({ dates }: Time): boolean => dates.some(({ lunar }) => lunar)
+const isLunar = ({ dates }: TimeValue): boolean => dates.some(({ lunar }) => lunar)
 
 function datedGoal(goal: Goal, outer: Setting): Goal {
   if (goal.fixed.includes('deadline') || (goal.deadline === null && !goal.words?.due)) return goal
@@ -122,7 +122,8 @@ function datedGoal(goal: Goal, outer: Setting): Goal {
   const own = ownTime(goal, setting, (time, isField) =>
     goal.deadline === null
       ? isField && isLunar(time)
-      : isSameValue(time.deadline, goal.deadline) || (isField && time.months?.at(-1) === goal.deadline.month),
+      : isEqualByValue(time.deadline, goal.deadline) ||
+        (isField && time.months?.at(-1) === goal.deadline.month),
   )
   const day =
     own && (statesYear(own.time) || isExact(own.time))
@@ -149,7 +150,7 @@ function datedItem(item: MonthlyItem, outer: Setting): MonthlyItem {
   const setting = underHeading(months[0], outer)
   const own = ownTime(item, setting, (time, isField) => {
     if (months.length === 0) return isField && time.months?.length === 0
-    return isSameValue(isLunar(time) ? monthsIn(place(time, setting) ?? []) : time.months, months)
+    return isEqualByValue(isLunar(time) ? monthsOfSpans(place(time, setting) ?? []) : time.months, months)
   })
   const start = own?.spans?.[0]?.first.month
   const range = own === undefined ? setting.range : start === undefined ? null : yearFrom(start)
@@ -162,7 +163,10 @@ function datedItem(item: MonthlyItem, outer: Setting): MonthlyItem {
   const days = spans.flatMap(({ first, last }) => [isoDate(first), isoDate(last)]).toSorted()
   const [from, to] = [days[0], days.at(-1)]
   if (from === undefined || to === undefined) return item
-  return withCount({ ...item, ...(own && isLunar(own.time) && { months: monthsIn(spans) }), from, to }, range)
+  return withCount(
+    { ...item, ...(own && isLunar(own.time) && { months: monthsOfSpans(spans) }), from, to },
+    range,
+  )
 }
 
 /** The index of each block, and of the block with its heading. The same labels mean the same order of blocks. */

@@ -2,7 +2,7 @@
  * Anna counts 保险费：210元, and Ben changes it to 235元. Her decision names the old words, so this finds the sum that they
  * have become, and repeats the decision for it. The rest of the reader looks only at the present words.
  */
-import type { Decision, Reason } from '#shared/plan/decisions/decision.ts'
+import type { Decision, DecisionReason } from '#shared/plan/decisions/decision.ts'
 import {
   decidedBlocks,
   type Decisions,
@@ -20,23 +20,23 @@ import {
   followParts,
   hasSameWords,
   lapseOf,
-  type Part,
+  type LinePart,
   type RowPart,
   rowParts,
   type SumPart,
   sumParts,
 } from './lineParts.ts'
 import type { BlockReading } from './readBlock.ts'
-import type { Line } from './sums/lines.ts'
+import type { SumLine } from './sums/lines.ts'
 
 /** What the reader has found, before any decision applies. */
-export type Found = {
+export type UndecidedReading = {
   runs: readonly BlockRun[]
-  lines: () => readonly Line[]
+  lines: () => readonly SumLine[]
   textOf: (entry: { block: string }) => string
 }
 
-const question = ({ block, part }: Part, reason: Reason): Decision => ({
+const question = ({ block, part }: LinePart, reason: DecisionReason): Decision => ({
   about: 'question',
   block,
   part,
@@ -44,12 +44,12 @@ const question = ({ block, part }: Part, reason: Reason): Decision => ({
 })
 
 /** A decision about the very words that were seen, or a mark that was added since, is the later one. */
-function isOverruled(seen: Seen, part: Part, decisions: Decisions): boolean {
+function isOverruled(seen: Seen, part: LinePart, decisions: Decisions): boolean {
   const isMarkedSince = 'entry' in part && part.shape !== '' && part.shape !== seen.shape
   return isMarkedSince || (hasSameWords(seen, part) && decisionOf(part, decisions) !== undefined)
 }
 
-const repeated = (seen: Seen | undefined, part: Part, decisions: Decisions): Decision[] =>
+const repeated = (seen: Seen | undefined, part: LinePart, decisions: Decisions): Decision[] =>
   seen?.decision && isLasting(seen.decision) && !isOverruled(seen, part, decisions)
     ? [{ ...seen.decision, part: part.part }]
     : []
@@ -96,7 +96,7 @@ function entriesIn(
 }
 
 /** Here stored decisions first meet the text, which some of their upgrades need. */
-function upgraded(decisions: Decisions, { runs, lines, textOf }: Found): Decisions {
+function upgraded(decisions: Decisions, { runs, lines, textOf }: UndecidedReading): Decisions {
   const ids = decidedBlocks(decisions, ({ about }) => about === 'words')
   if (ids.size === 0) return decisions
   const [entriesOf, sums] = [entriesIn(ids, runs), sumParts(lines(), (block) => ids.has(block))]
@@ -109,7 +109,7 @@ function upgraded(decisions: Decisions, { runs, lines, textOf }: Found): Decisio
 }
 
 /** The stored decisions, and the same for the present words of their lines. It is the same object if there are no more. */
-export function followDecisions(stored: Decisions, found: Found): Decisions {
+export function followDecisions(stored: Decisions, found: UndecidedReading): Decisions {
   const decisions = upgraded(stored, found)
   const blocks = decidedBlocks(decisions, reachesParts)
   if (blocks.size === 0) return decisions

@@ -1,5 +1,5 @@
 /** A plan's title, notice and signature. The editor loads these before the rest of the reader. */
-export { signedOnIn, titleOf } from './front/front.ts'
+export { signedOnIn, cleanedTitle } from './front/front.ts'
 export {
   isAttachmentLabel,
   NOTE_INDENTS,
@@ -7,4 +7,4 @@ export {
   type NoticePart,
   noticeParts,
 } from './front/noticeParts.ts'
-export { isIssuer, MAX_LINE, signatureIndexes } from './front/signature.ts'
+export { isIssuer, MAX_SIGNATURE_LINE, signatureIndexes } from './front/signature.ts'

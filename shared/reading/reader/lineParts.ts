@@ -1,37 +1,37 @@
 /** The sums and rows of a line, and which of them a stored decision is about (RULES R19). */
-import type { Reason, SeenPart } from '#shared/plan/decisions/decision.ts'
+import type { DecisionReason, SeenPart } from '#shared/plan/decisions/decision.ts'
 import { decisionOn, type Decisions } from '#shared/plan/decisions/decisions.ts'
 import { isLasting, type Seen } from '#shared/plan/decisions/lines.ts'
-import { type PartRef, refOf, refOfSum, withoutYears } from '#shared/plan/decisions/parts.ts'
+import { type PartRef, partRefOf, refOfSum, withoutYears } from '#shared/plan/decisions/parts.ts'
 import { tailsIn } from '#shared/plan/fields/fields.ts'
-import { digestOf } from '#shared/plan/lib/hash.ts'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import { times } from '#shared/plan/numbering/numerals.ts'
 import { ceilingOf, type Sum } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { kindOf, overlap, type Reading, sentenceAround } from './fields/spans.ts'
 import { matchRowsWithEvidence } from './matchRows.ts'
 import type { BlockReading } from './readBlock.ts'
-import type { Line } from './sums/lines.ts'
+import type { SumLine } from './sums/lines.ts'
 import { toSimplified } from './text/toSimplified.ts'
 import { figuresIn } from './values/figures.ts'
-import { sumsIn } from './values/proseSums.ts'
+import { sumsInProse } from './values/proseSums.ts'
 
 type Hashed = Omit<SeenPart, 'basis'> & { block: string; name: string }
-export type SumPart = Hashed & { sum: Sum; line: Line }
+export type SumPart = Hashed & { sum: Sum; line: SumLine }
 export type RowPart = Hashed & { entry: Reading }
-export type Part = SumPart | RowPart
+export type LinePart = SumPart | RowPart
 
 const hashed = (ref: PartRef, name: string, values: string, shape = ''): Hashed => ({
   ...ref,
   name,
-  title: digestOf(withoutYears(name)),
-  values: digestOf(values),
+  title: shortHashOf(withoutYears(name)),
+  values: shortHashOf(values),
   shape,
 })
 
 /** By block. */
 export function sumParts(
-  lines: readonly Line[],
+  lines: readonly SumLine[],
   isWanted: (block: string) => boolean,
 ): Map<string, SumPart[]> {
   const parts = lines.flatMap((line) =>
@@ -56,10 +56,10 @@ export const rowParts = ({
     const title = entry.title ?? entry.quote
     // A row without values must not be recognised by them.
     const values = `${kindOf(entry)} ${JSON.stringify(entry.words) ?? title}`
-    return { ...hashed(refOf(entry), title, values, isMarked(entry) ? kindOf(entry) : ''), entry }
+    return { ...hashed(partRefOf(entry), title, values, isMarked(entry) ? kindOf(entry) : ''), entry }
   })
 
-export const decisionOf = (part: Part, decisions: Decisions): Seen['decision'] => {
+export const decisionOf = (part: LinePart, decisions: Decisions): Seen['decision'] => {
   const ref = { block: part.block, part: part.part }
   return 'sum' in part
     ? decisionOn({ about: 'sum', ...ref }, decisions)
@@ -71,9 +71,9 @@ export const isDecided = ({ decision, basis }: Seen): boolean => isLasting(decis
 
 const idOf = ({ title, values }: Pick<SeenPart, 'title' | 'values'>): string => `${title} ${values}`
 
-export const hasSameWords = (seen: Seen, part: Part): boolean => idOf(seen) === idOf(part)
+export const hasSameWords = (seen: Seen, part: LinePart): boolean => idOf(seen) === idOf(part)
 
-export type Followed<T> = {
+export type FollowedParts<T> = {
   seenAs: Map<T, Seen>
   /** The decided parts that were not found again, while the line has one that is `unsure`. */
   lost: Seen[]
@@ -81,7 +81,10 @@ export type Followed<T> = {
 }
 
 /** The only sum or row of a line is always the one that was seen. Among several, its title or its values must show it. */
-export function followParts<T extends Part>(seen: readonly Seen[], parts: readonly T[]): Followed<T> {
+export function followParts<T extends LinePart>(
+  seen: readonly Seen[],
+  parts: readonly T[],
+): FollowedParts<T> {
   const names = new Map(parts.map(({ title, name }) => [title, name]))
   // A merge may have joined two records of the line.
   const before = Array.from(Map.groupBy(seen, idOf).values()).flatMap((same) => {
@@ -126,7 +129,7 @@ function wordsAround({ sum, line }: SumPart): string {
 /** The rates beside a sum, and all the other figures there. */
 function figuresBeside(part: SumPart): { rates: number[]; figures: number[] } {
   const text = toSimplified(wordsAround(part))
-  const rates = sumsIn(text).flatMap(({ role, amount }) => (role === 'rate' ? amount.value : []))
+  const rates = sumsInProse(text).flatMap(({ role, amount }) => (role === 'rate' ? amount.value : []))
   const figures = figuresIn(text).flatMap(({ value }) => value ?? [])
   const own = figures.lastIndexOf(part.sum.amount.value)
   return { rates, figures: figures.filter((_, at) => at !== own) }
@@ -137,7 +140,7 @@ export function basisOf(part: SumPart): string {
   const { rates, figures } = figuresBeside(part)
   return rates.length === 0 || part.shape === 'rate'
     ? ''
-    : `${figures.length}x${digestOf([...rates, ...figures].join())}`
+    : `${figures.length}x${shortHashOf([...rates, ...figures].join())}`
 }
 
 /** Whether the rate or the count has changed since she entered this total, and no longer gives it. */
@@ -150,7 +153,7 @@ function isOutdated({ basis }: Seen, part: SumPart): boolean {
 }
 
 /** Why a counted sum that now looks like this is asked about again. */
-const NO_LONGER_A_COST: Partial<Record<string, Reason>> = {
+const NO_LONGER_A_COST: Partial<Record<string, DecisionReason>> = {
   income: 'now-income',
   past: 'past',
   rate: 'rate',
@@ -158,7 +161,7 @@ const NO_LONGER_A_COST: Partial<Record<string, Reason>> = {
 }
 
 /** Why the decision about a sum does not hold any more, although the sum is known; undefined if it holds. */
-export function lapseOf(seen: Seen, part: SumPart): Reason | undefined {
+export function lapseOf(seen: Seen, part: SumPart): DecisionReason | undefined {
   if (isOutdated(seen, part)) return 'outdated-total'
   const isCounted = seen.decision?.about === 'sum' && seen.decision.role === 'counted'
   return isCounted && seen.shape !== part.shape ? NO_LONGER_A_COST[part.shape] : undefined

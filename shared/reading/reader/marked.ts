@@ -16,7 +16,7 @@ import { isDoubtful } from './fields/doubts.ts'
 import { moneyIn } from './values/proseSums.ts'
 import { peopleIn } from './phrases/people.ts'
 import { toSimplified } from './text/toSimplified.ts'
-import { daysOf } from './phrases/when.ts'
+import { daysInCell } from './phrases/when.ts'
 
 export type MarkedSpan = Span & { months: number[] }
 
@@ -121,7 +121,7 @@ export function markedItem(
     source: 'prose',
     doubt: item.amount === null || item.words?.budget ? null : amountDoubt(quote),
     expected: null,
-    ...withDay(item, daysOf(before.slice(markerLength(before)))),
+    ...withDay(item, daysInCell(before.slice(markerLength(before)))),
     fixed: span.months.length > 0 ? [MARKED, 'months'] : [MARKED],
   }
 }
@@ -159,7 +159,7 @@ function saysMore(words: string): boolean {
  * The entries of the other kind that marked words replace: those that the words cover, apart from a date. A goal in a
  * later clause of a task, as in 办讲座，参加者达200人, is another entry, and stays.
  */
-export function replacedBy<T extends Quoted>(
+export function entriesReplacedBy<T extends Quoted>(
   text: string,
   spans: readonly Span[],
   others: readonly T[],

@@ -13,7 +13,7 @@ import { overlapping } from './text/spanSearch.ts'
 export type Cells = Record<'title' | 'target' | 'time' | 'frequency' | 'owners' | 'budget', string>
 
 /** A cell, `block` or `kind` is compared only if both sides have it. A row from a spreadsheet has only some cells. */
-export type Row = {
+export type MatchableRow = {
   cells: Partial<Cells>
   block?: string
   kind?: string
@@ -34,8 +34,8 @@ export type Row = {
  * - `cells`: another title in the same block, with the same other cells, of which more than the time is filled.
  * - `elimination`: what is left in the block. One row may as well have been deleted, and another added.
  */
-export type Evidence = 'words' | 'title' | 'order' | 'likeness' | 'cells' | 'elimination'
-export type RowMatch<Old> = { old: Old; by: Evidence }
+export type MatchEvidence = 'words' | 'title' | 'order' | 'likeness' | 'cells' | 'elimination'
+export type RowMatch<Old> = { old: Old; by: MatchEvidence }
 
 /** A reworded title keeps this much of its characters and their pairs. */
 const MIN_LIKENESS = 0.55
@@ -45,25 +45,28 @@ const COLUMNS = ['title', 'time', ...VALUES] as const
 export const hasSameCells = (a: Cells, b: Cells): boolean => COLUMNS.every((name) => a[name] === b[name])
 
 /** Only rows with the same one can match by `title`. */
-export const bareTitle = ({ cells: { title = '' } }: Row): string => bareWords(title) || title
-const titleGrams = memoizeWeak((row: Row) => gramsOf(bareTitle(row)))
-const bareCells = memoizeWeak(({ cells }: Row) =>
+export const bareTitle = ({ cells: { title = '' } }: MatchableRow): string => bareWords(title) || title
+const titleGrams = memoizeWeak((row: MatchableRow) => gramsOf(bareTitle(row)))
+const bareCells = memoizeWeak(({ cells }: MatchableRow) =>
   COLUMNS.map((name) => cells[name] && bareWords(cells[name])),
 )
 
 /** From 1 to 2. The time outweighs all other cells, because a repeated task is known by its month. */
-function agreement(a: Row, b: Row): number {
+function agreement(a: MatchableRow, b: MatchableRow): number {
   const [, time, ...values] = bareCells(a).map((own, at) => own !== undefined && own === bareCells(b)[at])
   const isSameNumber = a.number !== undefined && a.number === b.number
   return 1 + (10 * Number(time) + 2 * values.filter(Boolean).length + Number(isSameNumber)) / 20
 }
 
-function likeness(a: Row, b: Row): number {
+function likeness(a: MatchableRow, b: MatchableRow): number {
   const score = dice(titleGrams(a), titleGrams(b))
   return score < MIN_LIKENESS ? 0 : score + agreement(a, b) / 10
 }
 
-function sharedWords({ words: a, index = 0 }: Row, { words: b, index: other = 0 }: Row): number {
+function sharedWords(
+  { words: a, index = 0 }: MatchableRow,
+  { words: b, index: other = 0 }: MatchableRow,
+): number {
   if (a === undefined || b === undefined) return 0
   const shared = Math.min(a.end, b.end) - Math.max(a.start, b.start)
   const share = shared / (Math.max(a.end, b.end) - Math.min(a.start, b.start))
@@ -71,21 +74,24 @@ function sharedWords({ words: a, index = 0 }: Row, { words: b, index: other = 0 
 }
 
 /** A pass pairs the rows that have one key, other than '', by the positions that its `pair` gives. */
-type Pass = [by: Exclude<Evidence, 'order'>, keyOf: (row: Row) => unknown, pair: Pairing]
-type Pairing = (olds: Row[], rows: Row[]) => { from: number; to: number; isTied?: boolean }[]
+type Pass = [by: Exclude<MatchEvidence, 'order'>, keyOf: (row: MatchableRow) => unknown, pair: Pairing]
+type Pairing = (
+  olds: MatchableRow[],
+  rows: MatchableRow[],
+) => { from: number; to: number; isTied?: boolean }[]
 
 const inOrder: Pairing = (olds, rows) =>
   olds.length === rows.length ? rows.map((_, to) => ({ from: to, to })) : []
 const ifAlone: Pairing = (olds, rows) => (rows.length === 1 ? inOrder(olds, rows) : [])
 
 /** From the highest score down, and equal scores in order. A score of 0 is no match. */
-function byScore(scoreOf: (old: Row, row: Row) => number): Pairing {
+function byScore(scoreOf: (old: MatchableRow, row: MatchableRow) => number): Pairing {
   return (olds, rows) => {
     const candidates = olds
       .flatMap((old, from) => rows.map((row, to) => ({ old, row, from, to, score: scoreOf(old, row) })))
       .filter(({ score }) => score > 0)
       .sort((a, b) => b.score - a.score || Math.abs(a.from - a.to) - Math.abs(b.from - b.to))
-    const [taken, certain] = [new Set<Row>(), new Set<Row>()]
+    const [taken, certain] = [new Set<MatchableRow>(), new Set<MatchableRow>()]
     return candidates.flatMap(({ old, row, from, to, score }) => {
       if (taken.has(old) || taken.has(row)) return []
       const isTied =
@@ -99,18 +105,18 @@ function byScore(scoreOf: (old: Row, row: Row) => number): Pairing {
 }
 
 /** From the surest evidence to the weakest. */
-function passesFor(sides: (readonly Row[])[]): Pass[] {
+function passesFor(sides: (readonly MatchableRow[])[]): Pass[] {
   const hasBlocks = sides.every((rows) => rows.every(({ block }) => block))
   const hasKinds = sides.every((rows) => rows.every(({ kind }) => kind))
   const columns = COLUMNS.filter((name) => sides.every((rows) => rows.some(({ cells }) => name in cells)))
-  const blockOf = ({ block }: Row): string => `in ${hasBlocks && block}`
-  const kindOf = ({ kind }: Row): string => `a ${hasKinds && kind}`
-  const valuesOf = ({ cells }: Row): string =>
+  const blockOf = ({ block }: MatchableRow): string => `in ${hasBlocks && block}`
+  const kindOf = ({ kind }: MatchableRow): string => `a ${hasKinds && kind}`
+  const valuesOf = ({ cells }: MatchableRow): string =>
     columns.map((name) => name !== 'title' && cells[name]).join('\n')
-  const allOf = (row: Row): string => `${blockOf(row)} ${kindOf(row)} ${valuesOf(row)}`
-  const titleAnd = (keyOf: (row: Row) => string) => (row: Row) =>
+  const allOf = (row: MatchableRow): string => `${blockOf(row)} ${kindOf(row)} ${valuesOf(row)}`
+  const titleAnd = (keyOf: (row: MatchableRow) => string) => (row: MatchableRow) =>
     bareTitle(row) && `${bareTitle(row)} ${keyOf(row)}`
-  const ifFilled = (names: readonly (keyof Cells)[]) => (row: Row) =>
+  const ifFilled = (names: readonly (keyof Cells)[]) => (row: MatchableRow) =>
     names.some((name) => columns.includes(name) && row.cells[name]) ? allOf(row) : ''
   return [
     ['words', (row) => (row.words ? blockOf(row) : ''), byScore(sharedWords)],
@@ -131,7 +137,7 @@ function passesFor(sides: (readonly Row[])[]): Pass[] {
 }
 
 /** For each row of `after` that was there before, its row in `before`. No evidence beyond `weakest` is looked for. */
-export function matchRowsWithEvidence<Old extends Row, New extends Row>(
+export function matchRowsWithEvidence<Old extends MatchableRow, New extends MatchableRow>(
   before: readonly Old[],
   after: readonly New[],
   weakest: Pass[0] = 'elimination',
@@ -158,7 +164,7 @@ export function matchRowsWithEvidence<Old extends Row, New extends Row>(
 }
 
 /** The same without the evidence. */
-export const matchRows = <Old extends Row, New extends Row>(
+export const matchRows = <Old extends MatchableRow, New extends MatchableRow>(
   before: readonly Old[],
   after: readonly New[],
   weakest?: Pass[0],

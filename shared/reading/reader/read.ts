@@ -14,7 +14,7 @@ import {
   isDrop,
   isRightAsRead,
   reasonToAsk,
-  refOf,
+  partRefOf,
   rowState,
   withoutDropped,
 } from '#shared/plan/decisions/parts.ts'
@@ -25,7 +25,7 @@ import { withEnteredTargets } from './enteredTargets.ts'
 import { withDates } from './entryDates.ts'
 import { hasOwnField, type Reading } from './fields/spans.ts'
 import { followDecisions } from './followDecisions.ts'
-import { issuedOn, frontMatterLines, signedOnIn, titleOf } from './front/front.ts'
+import { issuedOn, frontMatterLines, signedOnIn, cleanedTitle } from './front/front.ts'
 import { keptPeriod, wholePeriod } from './front/keptPeriod.ts'
 import { periodSources } from './front/periodSources.ts'
 import { organisationIn } from './front/organisation.ts'
@@ -44,7 +44,7 @@ import { withoutMisread } from './misread.ts'
 import { withCurrency } from './phrases/amounts.ts'
 import { conventionsOf } from './phrases/conventions.ts'
 import { type BlockContext, type BlockReading, readBlock } from './readBlock.ts'
-import { INITIAL_STATE, isSameState, isSameValue, type ReaderState } from './items/readerState.ts'
+import { INITIAL_READER_STATE, isSameState, isEqualByValue, type ReaderState } from './items/readerState.ts'
 import { withoutSettledDoubt } from './settledDoubts.ts'
 import { withSums } from './sums/account.ts'
 import { withoutStruck } from './text/struck.ts'
@@ -111,7 +111,7 @@ function withoutTwins(plan: Plan, twins: readonly Twin[]): Plan {
 
 /** A row that may be one that a member dropped is asked about. Another doubt is a question already. */
 const withLostAnswer = <T extends Reading>(entry: T, decisions: Decisions): T =>
-  entry.doubt === null && reasonToAsk(refOf(entry), decisions) && !isRightAsRead(entry, decisions)
+  entry.doubt === null && reasonToAsk(partRefOf(entry), decisions) && !isRightAsRead(entry, decisions)
     ? { ...entry, doubt: { reason: 'reworded', readings: [] } }
     : entry
 
@@ -138,7 +138,7 @@ function assemble(stored: Front, text: PlanText, runAt: RunReader): { plan: Plan
   const { blocks, labels, cells, review } = text
   const { currency } = text.conventions
   const runs: BlockRun[] = []
-  let state = INITIAL_STATE
+  let state = INITIAL_READER_STATE
   for (let from = 0; from < blocks.length; from += RUN_LENGTH) {
     const run = runAt([from, Math.min(from + RUN_LENGTH, blocks.length)], state)
     runs.push(run)
@@ -146,7 +146,7 @@ function assemble(stored: Front, text: PlanText, runAt: RunReader): { plan: Plan
   }
   const sections = concat(runs.map((run) => run.sections))
   const titleLine = runs.find((run) => run.title !== null)?.title ?? null
-  const title = stored.title ?? (titleLine === null ? null : titleOf(titleLine))
+  const title = stored.title ?? (titleLine === null ? null : cleanedTitle(titleLine))
   const lines = frontMatterLines(blocks, (block) => cells.has(block))
   const period = periodOf(stored, title, text, runs)
   let texts: ReadonlyMap<string, string> | undefined
@@ -243,14 +243,14 @@ const CONTEXT_FIELDS = [
   'ownerAnswers',
 ] as const
 const isSameContext = (a: BlockContext, b: BlockContext): boolean =>
-  CONTEXT_FIELDS.every((field) => isSameValue(a[field], b[field])) && isSameCellContext(a.cell, b.cell)
+  CONTEXT_FIELDS.every((field) => isEqualByValue(a[field], b[field])) && isSameCellContext(a.cell, b.cell)
 
 /** Moving a row makes new blocks of the cells around it. Their places reach a reading only through the context. */
 function readsAlike(a: Block, b: Block): boolean {
   if (a === b) return true
   if (a.text !== b.text) return false
   const names = Object.keys({ ...a, ...b }) as (keyof Block)[]
-  return names.every((name) => name === 'cell' || isSameValue(a[name], b[name]))
+  return names.every((name) => name === 'cell' || isEqualByValue(a[name], b[name]))
 }
 
 /** The line before a table counts too: it may give the unit of its amounts. */
@@ -263,7 +263,7 @@ function isSameRange(a: PlanText, b: PlanText, [from, to]: readonly [number, num
     const block = b.blocks[index]
     if (block === undefined || a.blocks[index] !== block) return false
     if (a.rejected.has(block.id) !== b.rejected.has(block.id)) return false
-    if (!isSameValue(a.ownerAnswers.get(block.id), b.ownerAnswers.get(block.id))) return false
+    if (!isEqualByValue(a.ownerAnswers.get(block.id), b.ownerAnswers.get(block.id))) return false
     if (block.kind === 'cell' && !isSameCellContext(a.cells.get(block) ?? null, b.cells.get(block) ?? null))
       return false
   }
@@ -338,7 +338,7 @@ export function makeReader(
     // The same labels array means the same blocks in the same order; only their text can differ.
     const review = front.summary ? null : reviewRange(blocks)
     const conventions = conventionsOf(blocks, front.period)
-    const isSame = isSameValue([last?.text.review, last?.text.conventions], [review, conventions])
+    const isSame = isEqualByValue([last?.text.review, last?.text.conventions], [review, conventions])
     const previous = last?.text.labels === labels && isSame ? last : null
     const text = {
       blocks,
@@ -376,7 +376,7 @@ export function makeReader(
       const index = blocks.findIndex(({ id }) => id === edited.id)
       const from = index - (index % RUN_LENGTH)
       const range = [from, Math.min(blocks.length, index + FOLLOWING_BLOCKS)] as const
-      const startState = runs.get(from)?.startState ?? INITIAL_STATE
+      const startState = runs.get(from)?.startState ?? INITIAL_READER_STATE
       return readRun(
         { ...text, blocks: blocks.with(index, edited) },
         range,

@@ -6,7 +6,7 @@ import type { Deadline, Goal, MonthlyItem, Part, SectionKind } from '#shared/pla
 import { withCorrections } from './corrections.ts'
 import { eventEntries } from './fields/eventEntries.ts'
 import { withNamedOwners } from './fields/namedOwners.ts'
-import type { Placed } from './fields/placed.ts'
+import type { PlacedEntry } from './fields/placed.ts'
 import { withScopedFields } from './fields/scopedFields.ts'
 import { isStage } from './front/sections.ts'
 import { descendingDoubt } from './goals/doubts.ts'
@@ -19,7 +19,7 @@ import { itemOf, type ItemReading, withDay } from './items/items.ts'
 import { readLineRow } from './tables/lineRows.ts'
 import { itemsInProse } from './items/prose.ts'
 import { markerLength } from './items/proseTask.ts'
-import { recordOf } from './items/records.ts'
+import { taskRecordOf } from './items/records.ts'
 import type { SchemeEvent } from './items/scheme.ts'
 import { headerColumns, isTotalRow, spacedColumns } from './phrases/columnNames.ts'
 import {
@@ -27,7 +27,7 @@ import {
   markedGoals,
   markedItem,
   markedSpans,
-  replacedBy,
+  entriesReplacedBy,
   withMarked,
   withValuesOf,
 } from './marked.ts'
@@ -115,7 +115,7 @@ function mapStarts(reading: BlockReading, map: (start: number) => number): Block
   return { ...reading, goals: reading.goals.map(move), monthly: reading.monthly.map(move) }
 }
 
-type Entries = { readings: BlockReading; entries: Placed[] }
+type Entries = { readings: BlockReading; entries: PlacedEntry[] }
 
 const keepsTwins = (block: Block, context: BlockContext): boolean =>
   context.hasRejection === true || goalLabelsIn(block.text).length > 0
@@ -161,8 +161,8 @@ function applyMarks(block: Block, context: BlockContext, reading: BlockReading):
   // A goal block shows all its words as its goal, wherever the figure stands.
   const isWholeGoal = block.kind === 'goal' && reading.goals.length === 1 && coversText(block.text, itemSpans)
   const [asItems, asGoals] = [
-    isWholeGoal ? reading.goals : replacedBy(block.text, itemSpans, reading.goals),
-    replacedBy(block.text, goalSpans, reading.monthly),
+    isWholeGoal ? reading.goals : entriesReplacedBy(block.text, itemSpans, reading.goals),
+    entriesReplacedBy(block.text, goalSpans, reading.monthly),
   ]
   const found = reading.monthly.filter((item) => !asGoals.includes(item))
   const goals = withMarked(
@@ -205,7 +205,7 @@ function readText(block: Block, context: BlockContext, withTwins: boolean): Bloc
   const isGoal = block.kind === 'goal'
   // Line breaks in a cell or a labelled record separate tasks or fields, so they stay.
   const { text, originalOffset } =
-    block.kind === 'cell' || recordOf(written) !== null
+    block.kind === 'cell' || taskRecordOf(written) !== null
       ? { text: written, originalOffset: (offset: number) => offset }
       : unwrap(written, isItem && context.columns.length === 0)
   const locate = ({ start, end }: Span): { start: number; quote: string } => ({

@@ -7,7 +7,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { langOfBlocks } from '#shared/plan/blocks/lang.ts'
 import { type BlockLabel, blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { sourceOf } from '#shared/plan/blocks/sourceOf.ts'
-import { type Line, type MarkedHeadings, splitLines } from './text/lines.ts'
+import { type SourceLine, type MarkedHeadings, splitLines } from './text/lines.ts'
 import { LineReader } from './lines/lineReader.ts'
 import { REPAIRS } from './repairs/repairs.ts'
 
@@ -21,7 +21,10 @@ export function readSource(
   marked: MarkedHeadings = new Map(),
 ): { front: Front; blocks: Block[] } {
   const { lines, tail } = splitLines(source)
-  const repaired = REPAIRS.reduce<readonly Line[]>((current, { apply }) => apply(current, marked), lines)
+  const repaired = REPAIRS.reduce<readonly SourceLine[]>(
+    (current, { apply }) => apply(current, marked),
+    lines,
+  )
   const { blocks, numbers } = new LineReader(repaired, marked).read()
   const styles = langOfBlocks(blocks) === 'en' ? ENGLISH_NUMBERING : DEFAULT_NUMBERING
   const numbering = styles.map((sample, index) => numbers.samples.get(index + 1) ?? sample)

@@ -1,5 +1,5 @@
 /** The sums of a plan, and what each line makes of them. */
-export { add, sumsOf } from './sums/add.ts'
+export { add, sumsByCurrency } from './sums/add.ts'
 export {
   BALANCE_KINDS,
   type BalanceKind,
@@ -13,9 +13,9 @@ export { claimsOf } from './sums/claims.ts'
 export { budgetedEntries, combinationOf, covers } from './sums/combination.ts'
 export { costOf, isSameBudget } from './sums/entryCost.ts'
 export { mayBeForeign } from './sums/foreignSums.ts'
-export { shapeOf } from './sums/found.ts'
+export { sumShapeOf } from './sums/found.ts'
 export { lineSums, REST_OF_VALUE } from './sums/lineSums.ts'
-export { isNameAndPrice, type Line, linesWithSums, topicOf, withoutDuplicates } from './sums/lines.ts'
+export { isNameAndPrice, type SumLine, linesWithSums, topicOf, withoutDuplicates } from './sums/lines.ts'
 export { timesPaid } from './sums/repeats.ts'
-export { type BudgetLine, hasPeriod, statedTotal } from './sums/stated.ts'
-export { cellsOf } from './sums/tableSums.ts'
+export { type BudgetTextLine, hasPeriod, statedTotal } from './sums/stated.ts'
+export { sumCellsOf } from './sums/tableSums.ts'

@@ -3,7 +3,7 @@ export { agentsIn, subjectsOfWill } from './agents.ts'
 export { amountInCell } from './phrases/amounts.ts'
 export { joinTimeLines } from './phrases/clock.ts'
 export {
-  columnOf,
+  columnRoleOf,
   columnsOf,
   EMPTY_CELL,
   headerColumns,
@@ -35,7 +35,7 @@ export { MAX_VALUE_LENGTH, NUMERAL, plainForm, plainValue, whole } from './value
 export { costsNothing, isOpenAnswer } from './values/open.ts'
 export { BODY_SUFFIX, isPerson, isWholeName, namesIn } from './values/people.ts'
 export { productOf, TIMES } from './values/price.ts'
-export { moneyIn, type Sum, sumsIn } from './values/proseSums.ts'
+export { moneyIn, type ProseSum, sumsInProse } from './values/proseSums.ts'
 export { parseQuantity, type Quantity } from './values/quantity.ts'
 export {
   isAllYear,
@@ -44,14 +44,14 @@ export {
   monthName,
   parseTime,
   spellTime,
-  type Time,
+  type TimeValue,
   type TimeConventions,
   withMonth,
   withoutMonth,
 } from './values/time.ts'
-export { isYear } from './values/time/dateList.ts'
+export { isWholeYear } from './values/time/dateList.ts'
 export { normalizeTime } from './values/time/normalize.ts'
 export { numericDates } from './values/time/numericDates.ts'
 export { ANY_YEAR, placeDates } from './values/time/placeDates.ts'
-export { MINGUO_OFFSET, twoDigits, yearOf } from './values/time/years.ts'
+export { MINGUO_OFFSET, twoDigits, yearOfDigits } from './values/time/years.ts'
 export { workingStart } from './values/working.ts'

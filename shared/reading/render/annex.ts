@@ -4,7 +4,7 @@
  */
 import { z } from 'zod'
 import { BlockId } from '#shared/plan/ids.ts'
-import type { RenderedBlock, RenderedDocument, Table } from './tree.ts'
+import type { RenderedBlock, RenderedDocument, RenderedTable } from './tree.ts'
 
 export const ANNEX_COLUMNS = ['number', 'title', 'target', 'time', 'owners', 'budget', 'notes'] as const
 export type AnnexColumn = (typeof ANNEX_COLUMNS)[number]
@@ -41,7 +41,7 @@ export const isAnnexTable = (block: RenderedBlock): boolean =>
 /** The id of the first paragraph in a compact annex. A frozen plan without it keeps the layout that it was adopted in. */
 export const COMPACT_ANNEX_ID = BlockId.parse('annex-compact')
 
-export function isCompactAnnex({ rows }: Table): boolean {
+export function isCompactAnnex({ rows }: RenderedTable): boolean {
   const first = rows[0]?.[0]?.blocks[0]
   return first?.type === 'paragraph' && first.id === COMPACT_ANNEX_ID
 }
@@ -50,8 +50,8 @@ export const isAnnexBlock = (block: RenderedBlock): boolean =>
   'runs' in block ? Object.values(ANNEX_IDS).some((id) => id === block.id) : isAnnexTable(block)
 
 /** A printed document. `typed` is its text with all fields and without an annex, if that differs. */
-export type PrintedText = { document: RenderedDocument; typed?: RenderedBlock[] | undefined }
+export type PrintedDocument = { document: RenderedDocument; typed?: RenderedBlock[] | undefined }
 
 /** The document that a plan's entries were read from. Anything that reads a rendered plan's text needs this one. */
-export const asTyped = ({ document, typed }: PrintedText): RenderedDocument =>
+export const asTyped = ({ document, typed }: PrintedDocument): RenderedDocument =>
   typed ? { ...document, blocks: typed } : document

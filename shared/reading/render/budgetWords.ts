@@ -1,5 +1,5 @@
 /** How a typed budget is printed: `=400*20` is the sum 8000元, with the working 400元×20. */
-import { isBlank } from '#shared/plan/fields/fields.ts'
+import { isBlankValue } from '#shared/plan/fields/fields.ts'
 import type { Amount, Plan } from '#shared/plan/plan.ts'
 import {
   HAS_CURRENCY,
@@ -72,7 +72,7 @@ function printedWorking(working: string, unit: string, lang: Plan['lang']): stri
  * Words that the money grammar does not understand are returned as the `sum`.
  */
 export function printedBudget(words: string, lang: Plan['lang'], currency = ''): PrintedBudget {
-  if (isBlank(words)) return { sum: '', working: '' }
+  if (isBlankValue(words)) return { sum: '', working: '' }
   const unit = currency || (lang === 'en' ? '' : '元')
   const text = words.trim().replace(/^[=＝]\s*|。$/gu, '')
   const amount = parseMoney(text, unit)

@@ -1,5 +1,5 @@
 /** Constructors for rendered blocks that do not come from a plan's text. */
-import type { Table, TextBlock } from './tree.ts'
+import type { RenderedTable, TextBlock } from './tree.ts'
 
 export const paragraph = (text: string, align: TextBlock['align'] = null): TextBlock => ({
   type: 'paragraph',
@@ -19,7 +19,10 @@ export const heading = (text: string, level: 0 | 1): TextBlock => ({
 
 export const signature = (text: string): TextBlock => ({ ...paragraph(text, 'right'), type: 'signature' })
 
-export const table = (header: readonly string[], rows: readonly (readonly string[])[]): Table => ({
+export const renderedTable = (
+  header: readonly string[],
+  rows: readonly (readonly string[])[],
+): RenderedTable => ({
   type: 'table',
   columns: header.length,
   rows: [header, ...rows].map((cells) =>

@@ -2,7 +2,7 @@ import type { NoticePart } from '../reader/frontMatter.ts'
 import type { RenderedBlock } from './tree.ts'
 
 /** What an output needs beyond the stored layout. Only Word has all of it, and it is never stored. */
-export type Layout = {
+export type PrintLayout = {
   /** Paragraphs and headings: a part that GB/T 9704 sets in its own way. */
   part?: NoticePart
   /** Paragraphs: no first-line indent. */
@@ -26,11 +26,11 @@ export type Layout = {
   slimEnd?: boolean
 }
 
-export type LaidOut<Block = RenderedBlock> = Block & { layout?: Layout }
+export type LaidOut<Block = RenderedBlock> = Block & { layout?: PrintLayout }
 
 export const laidOut = <Block extends RenderedBlock>(
   block: LaidOut<Block>,
-  layout: Layout,
+  layout: PrintLayout,
 ): LaidOut<Block> => ({
   ...block,
   layout: { ...block.layout, ...layout },

@@ -3,23 +3,31 @@ import { storedShares, widthsField } from '#shared/plan/blocks/columns.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { ImageAttrs } from '#shared/plan/blocks/image.ts'
 import { indentField } from '#shared/plan/blocks/layout.ts'
-import { coveredBy, levelOf } from '#shared/text/fromDoc.ts'
+import { coveredBy, toHeadingLevel } from '#shared/text/fromDoc.ts'
 import { isFigureLink, mayLink } from '#shared/text/mayLink.ts'
 import { placeCells } from '#shared/text/placeCells.ts'
 import { MARKS, NODES } from '#shared/text/schema.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
-import type { List, MonthHeading, RenderedBlock, Run, Table, TableCell, TextBlock } from './tree.ts'
+import type {
+  List,
+  MonthHeading,
+  RenderedBlock,
+  RenderedRun,
+  RenderedTable,
+  TableCell,
+  TextBlock,
+} from './tree.ts'
 
 /** What a top-level block gets from the rest of the plan. */
-export type BlockContext = { number: string; month: MonthHeading | null; note: string; isSignature: boolean }
+export type RenderContext = { number: string; month: MonthHeading | null; note: string; isSignature: boolean }
 
-export const NO_CONTEXT: BlockContext = { number: '', month: null, note: '', isSignature: false }
+export const NO_RENDER_CONTEXT: RenderContext = { number: '', month: null, note: '', isSignature: false }
 
 const idOf = ({ attrs }: NodeJson): BlockId | null =>
   attrs?.['id'] == null ? null : (BlockId.safeParse(attrs['id']).data ?? null)
 
-function styleOf({ marks = [] }: NodeJson): Omit<Run, 'text'> {
-  const style: Omit<Run, 'text'> = {}
+function styleOf({ marks = [] }: NodeJson): Omit<RenderedRun, 'text'> {
+  const style: Omit<RenderedRun, 'text'> = {}
   for (const name of MARKS) {
     const mark = marks.find(({ type }) => type === name)
     if (mark === undefined) continue
@@ -32,8 +40,8 @@ function styleOf({ marks = [] }: NodeJson): Omit<Run, 'text'> {
   return style
 }
 
-function renderRuns({ content = [] }: NodeJson): Run[] {
-  const runs: Run[] = []
+function renderRuns({ content = [] }: NodeJson): RenderedRun[] {
+  const runs: RenderedRun[] = []
   let lastKey = ''
   for (const node of content) {
     const text = node.type === NODES.hardBreak ? '\n' : (node.text ?? '').replace(/\r$/gmu, '')
@@ -48,8 +56,8 @@ function renderRuns({ content = [] }: NodeJson): Run[] {
   return runs
 }
 
-function renderText(node: NodeJson, type: TextBlock['type'], { number, note }: BlockContext): TextBlock {
-  const level = levelOf(node.attrs?.['level'])
+function renderText(node: NodeJson, type: TextBlock['type'], { number, note }: RenderContext): TextBlock {
+  const level = toHeadingLevel(node.attrs?.['level'])
   const automatic = type === 'signature' ? 'right' : type === 'heading' && level === 0 ? 'center' : null
   const align = parseAlign(node.attrs?.['textAlign']) ?? automatic
   const fields = {
@@ -64,7 +72,7 @@ function renderText(node: NodeJson, type: TextBlock['type'], { number, note }: B
 }
 
 const renderChildren = ({ content = [] }: NodeJson): RenderedBlock[] =>
-  content.flatMap((child) => renderNode(child, NO_CONTEXT))
+  content.flatMap((child) => renderNode(child, NO_RENDER_CONTEXT))
 
 function renderList({ type, attrs, content = [] }: NodeJson): List[] {
   const stored = Number(attrs?.['start'] ?? 1)
@@ -73,7 +81,7 @@ function renderList({ type, attrs, content = [] }: NodeJson): List[] {
   return items.length === 0 ? [] : [{ type: 'list', ordered: type === NODES.orderedList, start, items }]
 }
 
-function renderTable({ content = [] }: NodeJson): Table[] {
+function renderTable({ content = [] }: NodeJson): RenderedTable[] {
   const rows = content.map((): TableCell[] => [])
   const cells = content.map((row) =>
     (row.content ?? []).map((node) => ({ ...coveredBy(node.attrs ?? {}), node })),
@@ -114,7 +122,7 @@ function renderImage({ attrs }: NodeJson): RenderedBlock[] {
 }
 
 /** Renders one node. Unknown nodes, and lists and tables that a merge emptied, yield nothing. */
-export function renderNode(node: NodeJson, context: BlockContext): RenderedBlock[] {
+export function renderNode(node: NodeJson, context: RenderContext): RenderedBlock[] {
   switch (node.type) {
     case NODES.paragraph:
       return [renderText(node, context.isSignature ? 'signature' : 'paragraph', context)]

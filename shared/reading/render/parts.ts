@@ -23,7 +23,7 @@ function annexPart(block: TextBlock): NoticePart | undefined {
 }
 
 /** The blocks that GB/T 9704 lays out in their own way, by their index. */
-export function partsOf(blocks: readonly LaidOut[]): Map<number, NoticePart> {
+export function noticePartsByIndex(blocks: readonly LaidOut[]): Map<number, NoticePart> {
   const parts = noticeParts(blocks.map(lineOf))
   for (const [index, block] of blocks.entries()) {
     const part = 'runs' in block && annexPart(block)

@@ -4,7 +4,7 @@ import {
   type FieldName,
   fieldDeletions,
   fieldsIn,
-  isBlank,
+  isBlankValue,
   type LabelledField,
   tailsIn,
 } from '#shared/plan/fields/fields.ts'
@@ -18,7 +18,7 @@ import { showAmount } from './notes.ts'
 
 type Entry = Goal | MonthlyItem
 /** Replaces a range of a block's text as written. */
-export type TextEdit = { from: number; to: number; text: string }
+export type PrintedTextEdit = { from: number; to: number; text: string }
 
 /** The entries that have a row in the annex. Those in a review of past work have none. */
 export function entriesByBlock({ goals, monthly, review }: Plan): Map<BlockId, Entry[]> {
@@ -56,7 +56,7 @@ const IS_ANNEXED: Record<FieldName, (entry: Entry, value: string) => boolean> = 
 }
 
 const isCleared = (text: string, { from, to }: LabelledField): boolean =>
-  to > from && isBlank(text.slice(from, to))
+  to > from && isBlankValue(text.slice(from, to))
 
 /** The fields that are not printed in the block. */
 function omittedFields(
@@ -84,7 +84,7 @@ function omittedFields(
 }
 
 /** The reader does not see struck text, so edits are found without it and then moved. */
-function editsOf(block: Block, find: (live: LiveBlock) => TextEdit[]): TextEdit[] {
+function editsOf(block: Block, find: (live: LiveBlock) => PrintedTextEdit[]): PrintedTextEdit[] {
   const [live = block]: LiveBlock[] = withoutStruck([block])
   const { offsets } = live
   return find(live).map(({ from, to, text }) => ({
@@ -133,7 +133,7 @@ export function printedEdits(
   entries: readonly Entry[],
   placement: FieldPlacement,
   lang: Plan['lang'],
-): TextEdit[] {
+): PrintedTextEdit[] {
   if (entries.length === 0) return []
   return editsOf(block, (live) => {
     const { text } = live

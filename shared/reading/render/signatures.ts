@@ -1,6 +1,6 @@
 /** A signature with the people who sign it. Their names need the reader, which issuerLines.ts does without. */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { isIssuer, MAX_LINE, signedOnIn } from '../reader/frontMatter.ts'
+import { isIssuer, MAX_SIGNATURE_LINE, signedOnIn } from '../reader/frontMatter.ts'
 import { MAX_SIGNATURE_LINES, mayBeSigner } from '../reader/lines.ts'
 import { toSimplified } from '../reader/text.ts'
 import { isPerson, isWholeName } from '../reader/values.ts'
@@ -23,7 +23,7 @@ function isChineseSigner(line: string): boolean {
 function isSigner({ kind, text }: Block): boolean {
   const line = toSimplified(text.trim())
   if (kind !== 'paragraph') return false
-  return mayBeSigner(line) || (line.length <= MAX_LINE && (isIssuer(line) || isChineseSigner(line)))
+  return mayBeSigner(line) || (line.length <= MAX_SIGNATURE_LINE && (isIssuer(line) || isChineseSigner(line)))
 }
 
 /** Adds the names directly above a dated signature: "Jo Whitaker, Secretary" belongs with the date below it. */

@@ -18,7 +18,7 @@ export const RENDER_VERSION = 1
 const Flag = z.literal(true).exactOptional()
 
 /** Text with one set of marks. A line break is `\n`. */
-export const Run = z.strictObject({
+export const RenderedRun = z.strictObject({
   text: z.string().min(1),
   bold: Flag,
   italic: Flag,
@@ -30,7 +30,7 @@ export const Run = z.strictObject({
   red: Flag,
   href: z.string().refine(mayLink).exactOptional(),
 })
-export type Run = z.infer<typeof Run>
+export type RenderedRun = z.infer<typeof RenderedRun>
 
 /** Null where the document stores none, as for an imported paragraph inside a cell. */
 const Id = BlockId.nullable()
@@ -47,7 +47,7 @@ const textFields = {
   /** Left indent level; absent is none. */
   indent: z.int().min(1).max(MAX_INDENT).exactOptional(),
   page: Page,
-  runs: z.array(Run),
+  runs: z.array(RenderedRun),
   /** The corrected owners and amount that the text omits, with brackets; '' for none. */
   note: z.string(),
 }
@@ -99,7 +99,7 @@ export type TableCell = {
   blocks: RenderedBlock[]
 }
 /** `widths` are the columns' shares. Without them, a writer takes the widths from the content. */
-export type Table = {
+export type RenderedTable = {
   type: 'table'
   columns: number
   rows: TableCell[][]
@@ -107,10 +107,10 @@ export type Table = {
   page?: Orientation
 }
 
-export type RenderedBlock = TextBlock | MonthHeading | ImageBlock | List | Table
+export type RenderedBlock = TextBlock | MonthHeading | ImageBlock | List | RenderedTable
 
 export const Blocks: z.ZodType<RenderedBlock[]> = z.lazy(() =>
-  z.array(z.discriminatedUnion('type', [Heading, Paragraph, MonthHeading, ImageBlock, List, Table])),
+  z.array(z.discriminatedUnion('type', [Heading, Paragraph, MonthHeading, ImageBlock, List, RenderedTable])),
 )
 
 const List = z.strictObject({
@@ -128,7 +128,7 @@ const TableCell = z.strictObject({
   columnSpan: z.int().min(1).max(CELL_COLUMNS),
   blocks: Blocks,
 })
-const Table = z.strictObject({
+const RenderedTable = z.strictObject({
   type: z.literal('table'),
   columns: z.int().positive(),
   rows: z.array(z.array(TableCell)),

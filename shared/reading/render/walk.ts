@@ -1,5 +1,5 @@
 import type { FileHash } from '#shared/plan/files/file.ts'
-import type { MonthHeading, RenderedBlock, Run, Table, TextBlock } from './tree.ts'
+import type { MonthHeading, RenderedBlock, RenderedRun, RenderedTable, TextBlock } from './tree.ts'
 
 /** Every block in document order, including those inside lists and tables. */
 export function* walk(blocks: readonly RenderedBlock[]): Generator<RenderedBlock> {
@@ -10,19 +10,19 @@ export function* walk(blocks: readonly RenderedBlock[]): Generator<RenderedBlock
   }
 }
 
-export const mayStartPage = (block: RenderedBlock): block is TextBlock | MonthHeading | Table =>
+export const mayStartPage = (block: RenderedBlock): block is TextBlock | MonthHeading | RenderedTable =>
   block.type !== 'image' && block.type !== 'list'
 
-export const runsText = (runs: readonly Run[]): string => runs.map(({ text }) => text).join('')
+export const runsText = (runs: readonly RenderedRun[]): string => runs.map(({ text }) => text).join('')
 
 /** The words of blocks without those that are struck, a line for each. */
-export const textOf = (blocks: readonly RenderedBlock[]): string =>
+export const renderedText = (blocks: readonly RenderedBlock[]): string =>
   [...walk(blocks)]
     .map((one) => ('runs' in one ? runsText(one.runs.filter(({ strike }) => !strike)) : ''))
     .join('\n')
     .trim()
 
-export function sliceRuns(runs: readonly Run[], from: number, to: number): Run[] {
+export function sliceRuns(runs: readonly RenderedRun[], from: number, to: number): RenderedRun[] {
   let offset = 0
   return runs.flatMap((run) => {
     const text = run.text.slice(Math.max(0, from - offset), Math.max(0, to - offset))

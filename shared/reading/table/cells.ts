@@ -1,7 +1,7 @@
 /** An entry's cells in the task table. Each has the author's words, unless a heading or a correction gives the value. */
-import { isBlank, withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { isBlankValue, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { budgetWords, type Entry } from '../budget/total.ts'
+import { budgetWords, type BudgetEntry } from '../budget/total.ts'
 import type { Cells } from '../reader/matchRows.ts'
 import { trimTrailing } from '../reader/text.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
@@ -14,7 +14,7 @@ export type { Cells }
 
 const ALL: Record<Lang, string> = { 'zh-Hans': '全部', 'zh-Hant': '全部', en: 'all' }
 
-const unlessBlank = (words = ''): string => (isBlank(words) ? '' : words)
+const unlessBlank = (words = ''): string => (isBlankValue(words) ? '' : words)
 
 /** A time limit, or a bound that excludes its figure. */
 const NOT_UP_TO = /^(?:within|under|below|fewer|less|<(?!=))/iu
@@ -42,7 +42,7 @@ function targetOf(goal: Goal, lang: Lang): string {
   return showAmount({ comparator: bound, value, valueMax, unit: unit ?? '' }, lang)
 }
 
-function timeOf(entry: Entry, lang: Lang): string {
+function timeOf(entry: BudgetEntry, lang: Lang): string {
   const { month = null, part = null } = 'task' in entry ? { part: entry.part } : (entry.deadline ?? {})
   const numbers = 'task' in entry ? entry.months : month === null ? [] : [month]
   const [due, time] = [unlessBlank(entry.words?.due), entry.time ?? '']
@@ -74,7 +74,7 @@ export const onOneLine = (text: string): string =>
   text.replace(/(?<=\p{Script=Han})\n+(?=\p{Script=Han})/gu, '').replace(/\n+/gu, ' ')
 
 /** `blockText` is given for a goal that is all of its block. */
-export function cellsOf(entry: Entry, lang: Lang, blockText?: string): Cells {
+export function cellsOf(entry: BudgetEntry, lang: Lang, blockText?: string): Cells {
   const { owners, words, fixed, quote, title } = entry
   const isItem = 'task' in entry
   const sentence = trimTrailing(withoutLabelled(blockText ?? ''), '。.；;')

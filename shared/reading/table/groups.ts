@@ -1,7 +1,7 @@
 /** The task table's rows by month, owner or section. A row may be in several groups, but counts in only one. */
 import type { Amount, Section } from '#shared/plan/plan.ts'
 import type { TermMonth } from '#shared/plan/calendar/term.ts'
-import { sumsOf } from '../reader/sums.ts'
+import { sumsByCurrency } from '../reader/sums.ts'
 import { fullerNames } from './shortNames.ts'
 import type { TaskRow, TaskTable } from './table.ts'
 
@@ -118,7 +118,7 @@ export function groupRows(table: TaskTable, grouping: Grouping, people: readonly
     return {
       ...bucket,
       counted,
-      sums: sumsOf(counted.flatMap(({ cost }) => cost ?? [])),
+      sums: sumsByCurrency(counted.flatMap(({ cost }) => cost ?? [])),
       shared: bucket.rows.filter((row) => row.cost !== null && homes.get(row) !== bucket).length,
     }
   })

@@ -1,7 +1,7 @@
 /** The task table's rows as they are printed, in a plan's annex and in the separate 任务分解表. */
-import { isBlank } from '#shared/plan/fields/fields.ts'
+import { isBlankValue } from '#shared/plan/fields/fields.ts'
 import { type Amount, ceilingOf, type Plan, type Sum } from '#shared/plan/plan.ts'
-import { budgetWords, type Entry } from '../budget/total.ts'
+import { budgetWords, type BudgetEntry } from '../budget/total.ts'
 import { type PrintedBudget, printedBudget } from '../render/budgetWords.ts'
 import { showAmount } from '../render/notes.ts'
 import { printedBudgetOf } from '../render/printedFields.ts'
@@ -85,7 +85,7 @@ export type PrintedRow = Record<'title' | 'target' | 'time' | 'owners' | 'notes'
 }
 
 /** An entry's budget as a sum and its working, wherever it was read. */
-export const budgetParts = (entry: Entry, lang: Lang): PrintedBudget =>
+export const budgetParts = (entry: BudgetEntry, lang: Lang): PrintedBudget =>
   printedBudgetOf(entry, lang) ?? printedBudget(budgetWords(entry, lang), lang, entry.amount?.unit)
 
 /** The note beside a figure that is a bound, an estimate or the top of a range; otherwise ''. */
@@ -120,7 +120,7 @@ function budgetNote({ entry, cost, leftOut, cells }: TaskRow, lang: Lang, holder
 
 function statusNote({ entry }: TaskRow, lang: Lang): string {
   const written = entry.fixed.includes('pending') ? '' : (entry.words?.status ?? '')
-  if (!isBlank(written)) return written
+  if (!isBlankValue(written)) return written
   return 'task' in entry && entry.pending ? PRINTED_WORDS[lang].pending : ''
 }
 

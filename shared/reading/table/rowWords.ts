@@ -1,7 +1,7 @@
 /** Reads a printed row back into the words of its entry's fields: the inverse of `printedRows`. */
-import { FIELD_NAMES, type FieldName, isBlank } from '#shared/plan/fields/fields.ts'
+import { FIELD_NAMES, type FieldName, isBlankValue } from '#shared/plan/fields/fields.ts'
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
-import { isPending } from '../reader/entries.ts'
+import { saysPending } from '../reader/entries.ts'
 import { costsNothing, parseFrequency, parseMoney } from '../reader/values.ts'
 import type { AnnexColumn } from '../render/annex.ts'
 import { moneyWithUnit, showAmount } from '../render/notes.ts'
@@ -46,7 +46,7 @@ function valueIn(pattern: string, text: string): string | null {
 export const unitIn = (heading: string): string => /[（(]([^（()）]+)[）)]$/u.exec(heading.trim())?.[1] ?? ''
 
 /** The column that an annex in this language heads with these words. */
-export function columnOf(heading: string, lang: Lang): AnnexColumn | undefined {
+export function annexColumnOf(heading: string, lang: Lang): AnnexColumn | undefined {
   const { number, notes } = PRINTED_WORDS[lang]
   const name = heading.replace(/[（(][^（()）]+[）)]\s*$/u, '').trim()
   const headings: Record<AnnexColumn, string> = { number, notes, ...TABLE_WORDS[lang].columns }
@@ -102,11 +102,11 @@ export function rowWords(cells: RowCells, isGoal: boolean, unit: string, lang: L
   const { separator, leftOut } = PRINTED_WORDS[lang]
   const cell = (column: AnnexColumn): string => {
     const text = cellLine(cells, column, lang)
-    return isBlank(text) ? '' : text
+    return isBlankValue(text) ? '' : text
   }
   const notes = cell('notes').split(separator)
   const last = notes.at(-1) ?? ''
-  const status = !isGoal && isPending(last) && valueIn(leftOut(VALUE), last) === null ? last : ''
+  const status = !isGoal && saysPending(last) && valueIn(leftOut(VALUE), last) === null ? last : ''
   const note = (status === '' ? notes : notes.slice(0, -1)).join(separator)
   return {
     ...('target' in cells && { target: cell('target') }),
@@ -119,5 +119,5 @@ export function rowWords(cells: RowCells, isGoal: boolean, unit: string, lang: L
 const withoutSpaces = (words = ''): string => words.replace(/\s/gu, '')
 
 /** The fields in which a row now has other words. */
-export const changedFields = (before: RowWords, after: RowWords): FieldName[] =>
+export const rewordedFields = (before: RowWords, after: RowWords): FieldName[] =>
   FIELD_NAMES.filter((name) => name in after && withoutSpaces(before[name]) !== withoutSpaces(after[name]))

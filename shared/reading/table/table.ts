@@ -7,7 +7,7 @@ import { type TermMonth, termOf } from '#shared/plan/calendar/term.ts'
 import type { CostedPlan } from '../budget/kept.ts'
 import { statedInText } from '#shared/upgrade/budgets/statedInText.ts'
 import type { Combination } from '../budget/schema.ts'
-import { type Entry, type LeftOut, totalBudget, wrongTotals } from '../budget/total.ts'
+import { type BudgetEntry, type LeftOutReason, totalBudget, wrongTotals } from '../budget/total.ts'
 import { currencyKey, isAllYear } from '../reader/values.ts'
 import type { EntryKind } from '../reader/entries.ts'
 import { type Cells, cellsOf } from './cells.ts'
@@ -22,14 +22,14 @@ export type TaskRow = {
   kind: EntryKind
   /** Among the entries of its kind in its block. */
   index: number
-  entry: Entry
+  entry: BudgetEntry
   cells: Cells
   /** The months in which it is due. Work that recurs without months, or lasts all year, has all those of the plan. */
   months: readonly number[]
   /** What it adds to the total. */
   cost: Amount | null
   /** Why its budget is in no total. */
-  leftOut: LeftOut | null
+  leftOut: LeftOutReason | null
   /** The heading above it. One below the second level counts only if there is no other. */
   section: Section | null
 }
@@ -55,7 +55,7 @@ export type TaskTable = {
 
 const SPAN_ENDS = { 'first-half': 6, 'second-half': 12, 'year-end': 12 } as const
 
-function monthsOf(entry: Entry, term: readonly TermMonth[]): readonly number[] {
+function monthsOf(entry: BudgetEntry, term: readonly TermMonth[]): readonly number[] {
   if ('task' in entry) {
     const { months, recurrence } = entry
     if (recurrence === null && (months.length > 0 || !isAllYear(entry.words?.due))) return months
@@ -68,10 +68,10 @@ function monthsOf(entry: Entry, term: readonly TermMonth[]): readonly number[] {
   return [entry.to === undefined ? SPAN_ENDS[part] : Number(entry.to.slice(5, 7))]
 }
 
-const cellCache = new WeakMap<Entry, { lang: Plan['lang']; text: string | undefined; cells: Cells }>()
+const cellCache = new WeakMap<BudgetEntry, { lang: Plan['lang']; text: string | undefined; cells: Cells }>()
 
 /** The reader keeps the entries that an edit left alone, so their cells are the same objects too. */
-function cachedCells(entry: Entry, lang: Plan['lang'], text: string | undefined): Cells {
+function cachedCells(entry: BudgetEntry, lang: Plan['lang'], text: string | undefined): Cells {
   const known = cellCache.get(entry)
   if (known?.lang === lang && known.text === text) return known.cells
   const cells = cellsOf(entry, lang, text)
@@ -96,11 +96,11 @@ type EntryRow = Pick<TaskRow, 'block' | 'kind' | 'index' | 'entry' | 'cells'>
 
 function rowsByBlock({ lang, goals, monthly }: Plan): (block: TableBlock) => EntryRow[] {
   const [goalsIn, itemsIn] = [goals, monthly].map((all) =>
-    Map.groupBy<BlockId, Entry>(all, ({ block }) => block),
+    Map.groupBy<BlockId, BudgetEntry>(all, ({ block }) => block),
   )
   return ({ id, kind: own, text }) => {
     if (!itemsIn?.has(id) && !goalsIn?.has(id)) return []
-    const rows = (kind: EntryKind, entries: readonly Entry[] = []): EntryRow[] =>
+    const rows = (kind: EntryKind, entries: readonly BudgetEntry[] = []): EntryRow[] =>
       entries.map((entry, index) => {
         const isWhole = kind === 'goal' && own === kind && entries.length === 1
         return { block: id, kind, index, entry, cells: cachedCells(entry, lang, isWhole ? text : undefined) }

@@ -5,12 +5,12 @@ import { listKey, listMarker, nextMarker, paragraphNumber } from '#shared/plan/n
 import type { NewBlock } from '../reader/entries.ts'
 import { endsSchedule } from '../reader/lines.ts'
 import { isDetailLine, moneyIn, monthHeadingOf } from '../reader/values.ts'
-import { type Part, type ReadPart, readParts } from './parts.ts'
+import { type TypedPart, type ReadTypedPart, readTypedParts } from './parts.ts'
 
 const isSentence = (words: string): boolean => /[。.]$/u.test(words.trim())
 
 /** A remark must not become a row or a cost. But in a list of plain sentences it is one more, and so is a line that she inserts. */
-function closesList({ isClosing, isListed, line, words }: ReadPart, above?: ReadPart): boolean {
+function closesList({ isClosing, isListed, line, words }: ReadTypedPart, above?: ReadTypedPart): boolean {
   if (!isClosing || (line?.keepsKind && line.supplied)) return false
   const isAmongSentences =
     above?.block.kind === 'paragraph' && isSentence(above.words) && moneyIn(above.words).length === 0
@@ -22,7 +22,7 @@ export const hasMonthLabel = (words: string): boolean =>
   /[：:]\s*$/u.test(words.slice(0, monthHeadingOf(words)?.length ?? 0))
 
 /** Whether a line is a heading, a month or a closing line. */
-export function endsList(part: ReadPart, above?: ReadPart): boolean {
+export function endsList(part: ReadTypedPart, above?: ReadTypedPart): boolean {
   const { read, heading, line, words } = part
   if (closesList(part, above) || read.some(({ kind }) => kind === 'heading')) return true
   const month = monthHeadingOf(words.trim())
@@ -36,7 +36,7 @@ export function endsList(part: ReadPart, above?: ReadPart): boolean {
 const markerOf = ({ kind, number, text }: NewBlock): string =>
   kind === 'heading' ? '' : number || listMarker(text)
 
-const hasBodyText = (section: readonly ReadPart[]): boolean =>
+const hasBodyText = (section: readonly ReadTypedPart[]): boolean =>
   section
     .flatMap(({ marker, words, line }, index) => {
       const number = paragraphNumber(marker + words)
@@ -51,8 +51,8 @@ const hasBodyText = (section: readonly ReadPart[]): boolean =>
  * 1.加强学习 / a paragraph / 2.开展活动: she typed the number that the paragraph was given, so in this section the
  * lines without a number of their own are text below the entries. Returns the parts of such sections.
  */
-function amongBodyText(parts: readonly ReadPart[]): Set<ReadPart> {
-  const sections: ReadPart[][] = [[]]
+function amongBodyText(parts: readonly ReadTypedPart[]): Set<ReadTypedPart> {
+  const sections: ReadTypedPart[][] = [[]]
   for (const part of parts) {
     sections.at(-1)?.push(part)
     if (part.read.some(({ kind, monthHeading }) => kind === 'heading' || monthHeading)) sections.push([])
@@ -60,11 +60,11 @@ function amongBodyText(parts: readonly ReadPart[]): Set<ReadPart> {
   return new Set(sections.filter(hasBodyText).flat())
 }
 
-const hasTypedMarker = (part: Part | undefined): boolean =>
+const hasTypedMarker = (part: TypedPart | undefined): boolean =>
   part?.line?.supplied === '' && listMarker(part.marker + part.words) !== ''
 
 /** Without the supplied markers. Only if she has been typing over them is a line without one a sign that a list ends. */
-function asTyped(parts: readonly Part[]): Part[] {
+function asTyped(parts: readonly TypedPart[]): TypedPart[] {
   let typesMarkers = false
   return parts.map((part, index) => {
     typesMarkers ||= hasTypedMarker(part) && hasTypedMarker(parts[index - 1])
@@ -76,11 +76,11 @@ function asTyped(parts: readonly Part[]): Part[] {
 }
 
 /** Reads the lines as she typed them, and then again with the supplied markers of those that continue a list. */
-export function readWithMarkers(parts: readonly Part[]): ReadPart[] {
-  const typed = readParts(asTyped(parts))
+export function readWithMarkers(parts: readonly TypedPart[]): ReadTypedPart[] {
+  const typed = readTypedParts(asTyped(parts))
   const bodyText = amongBodyText(typed)
   let last = ''
-  const listed = typed.map((part, index): ReadPart => {
+  const listed = typed.map((part, index): ReadTypedPart => {
     const { block, words, read } = part
     const previous = typed[index - 1]
     const isListCut =
@@ -113,5 +113,5 @@ export function readWithMarkers(parts: readonly Part[]): ReadPart[] {
     const marker = needsSpace ? `${due} ` : due
     return { ...part, marker, line: { ...line, supplied: marker } }
   })
-  return listed.some(({ line }) => line?.supplied) ? readParts(listed) : listed
+  return listed.some(({ line }) => line?.supplied) ? readTypedParts(listed) : listed
 }

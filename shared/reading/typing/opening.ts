@@ -5,7 +5,7 @@ import { type BlockLabel, sameRun, typedNumber } from '#shared/plan/numbering/nu
 import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { monthHeadingOf } from '../reader/values.ts'
 import { hasMonthLabel, readWithMarkers } from './markers.ts'
-import { isEntry, type NewLine, partsOf } from './parts.ts'
+import { isEntry, type NewLine, typedPartsOf } from './parts.ts'
 
 /** The months of a line that is a month's heading and nothing else. */
 export function monthsAlone(line: string): number[] | undefined {
@@ -31,7 +31,7 @@ export function openingOf(
   const line = { supplied: labels[index]?.number || (isNumbered || monthHeadingOf(words) ? marker : '') }
   const lines = new Map<BlockId, NewLine>([[id, line]])
   if (next && below) lines.set(next.id, below)
-  const part = readWithMarkers(partsOf(blocks, labels, lines)).find((one) => one.line)
+  const part = readWithMarkers(typedPartsOf(blocks, labels, lines)).find((one) => one.line)
   if (part === undefined) return null
   const own = part.read.filter(({ end }) => end > part.end - part.words.length)
   const opensSection = own[0]?.kind === 'heading' && own[0].level !== 0

@@ -5,7 +5,7 @@ import type { BlockLabel } from '#shared/plan/numbering/numbering.ts'
 import { joinRecords, type NewBlock } from '../reader/entries.ts'
 import { LineReader } from '../reader/lines.ts'
 import { joinTimeLines } from '../reader/values.ts'
-import { type Line, splitLines, TABLE, UNFINISHED } from '../reader/text.ts'
+import { type SourceLine, splitLines, TABLE, UNFINISHED } from '../reader/text.ts'
 
 /** What the editor knows about a line that its author has just typed. */
 export type NewLine = {
@@ -20,7 +20,7 @@ export type NewLine = {
 }
 
 /** A block as text: `lead + heading + marker + words`. Without `line`, it is only context. */
-export type Part = {
+export type TypedPart = {
   block: Block
   line: NewLine | undefined
   lead: string
@@ -33,24 +33,24 @@ export type Part = {
 }
 
 /** Offsets in the joined text, without the lead. */
-export type Range = { start: number; end: number }
-export type ReadBlock = NewBlock & Range
+export type JoinedRange = { start: number; end: number }
+export type ReadBlock = NewBlock & JoinedRange
 /** `read` has the blocks that the reader made of any of the part's characters. */
-export type ReadPart = Part & Range & { read: ReadBlock[]; isClosing: boolean }
+export type ReadTypedPart = TypedPart & JoinedRange & { read: ReadBlock[]; isClosing: boolean }
 
 /** Enter costs the same in a plan of any length: further from a new line, only headings above it are context. */
 const CONTEXT_BLOCKS = 60
 
 export const isEntry = ({ kind }: NewBlock): boolean => kind === 'goal' || kind === 'monthlyItem'
 
-export function partsOf(
+export function typedPartsOf(
   blocks: readonly Block[],
   labels: readonly BlockLabel[],
   lines: ReadonlyMap<BlockId, NewLine>,
-): Part[] {
+): TypedPart[] {
   const from = blocks.findIndex(({ id }) => lines.has(id)) - CONTEXT_BLOCKS
   const to = blocks.findLastIndex(({ id }) => lines.has(id)) + CONTEXT_BLOCKS
-  const parts: Part[] = []
+  const parts: TypedPart[] = []
   let isAfterBlank = false
   for (const [index, block] of blocks.slice(0, to).entries()) {
     const above = parts.at(-1)
@@ -79,11 +79,14 @@ export function partsOf(
 }
 
 /** The lines of the parts. Context keeps its kind: a heading is marked as one, and a paragraph opens no month. */
-function linesOf(parts: readonly ReadPart[]): { lines: Line[]; marked: Map<number, HeadingLevel> } {
+function linesOf(parts: readonly ReadTypedPart[]): {
+  lines: SourceLine[]
+  marked: Map<number, HeadingLevel>
+} {
   const source = parts.map(({ lead, heading, marker, words }) => lead + heading + marker + words).join('')
   const marked = new Map<number, HeadingLevel>()
   let offset = 0
-  const lines = splitLines(source).lines.map((line): Line => {
+  const lines = splitLines(source).lines.map((line): SourceLine => {
     const start = offset + line.lead.length
     offset = start + line.text.length
     const index = parts.findIndex(({ end }) => end > start)
@@ -105,21 +108,21 @@ function linesOf(parts: readonly ReadPart[]): { lines: Line[]; marked: Map<numbe
 }
 
 /** Typed line breaks are meant, so of the importer's repairs only those that join a task and its fields apply. */
-export function readParts(parts: readonly Part[]): ReadPart[] {
+export function readTypedParts(parts: readonly TypedPart[]): ReadTypedPart[] {
   let offset = 0
-  const advance = (lead: string, text: string): Range => {
+  const advance = (lead: string, text: string): JoinedRange => {
     const start = offset + lead.length
     offset = start + text.length
     return { start, end: offset }
   }
-  const placed = parts.map((part): ReadPart => {
+  const placed = parts.map((part): ReadTypedPart => {
     const range = advance(part.lead, part.heading + part.marker + part.words)
     return { ...part, ...range, read: [], isClosing: false }
   })
   const { lines, marked } = linesOf(placed)
   const joined = joinTimeLines(joinRecords(lines))
   const reader = new LineReader(joined, marked).read()
-  const partsIn = (range: Range): ReadPart[] =>
+  const partsIn = (range: JoinedRange): ReadTypedPart[] =>
     placed.filter(({ start, end }) => start < range.end && range.start < end)
   offset = 0
   for (const block of reader.blocks) {

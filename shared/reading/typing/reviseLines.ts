@@ -7,17 +7,24 @@ import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { UNFINISHED } from '../reader/text.ts'
 import { endsList, readWithMarkers } from './markers.ts'
 import { monthsAlone } from './opening.ts'
-import { isEntry, type NewLine, partsOf, type Range, type ReadBlock, type ReadPart } from './parts.ts'
+import {
+  isEntry,
+  type NewLine,
+  typedPartsOf,
+  type JoinedRange,
+  type ReadBlock,
+  type ReadTypedPart,
+} from './parts.ts'
 
 /** The range is that of the block's text in the joined text of its revision's parts. */
-export type RevisedBlock = Range & { block: Block; line: NewLine }
+export type RevisedBlock = JoinedRange & { block: Block; line: NewLine }
 /** Consecutive new lines, and the blocks that they are. A month and its first task are two lines and one block. */
-export type Revision = { parts: ReadPart[]; blocks: RevisedBlock[] }
+export type Revision = { parts: ReadTypedPart[]; blocks: RevisedBlock[] }
 
 type Text = { front: Front; blocks: readonly Block[]; labels: readonly BlockLabel[] }
 
 /** A line that continues existing goals or items is one of them, unless it ends their list. */
-function keepKinds(parts: readonly ReadPart[]): void {
+function keepKinds(parts: readonly ReadTypedPart[]): void {
   let isAboveKept = false
   for (const [index, part] of parts.entries()) {
     const { block, line, heading, marker, words, start, end, read } = part
@@ -39,7 +46,7 @@ function keepKinds(parts: readonly ReadPart[]): void {
 }
 
 /** A month above older tasks is a line of its own, since only new lines change here. */
-function separateMonths(parts: readonly ReadPart[]): void {
+function separateMonths(parts: readonly ReadTypedPart[]): void {
   for (const [index, part] of parts.entries()) {
     const { line, words, end, read } = part
     if (line && !parts[index + 1]?.line && monthsAlone(words) && read.some((one) => one.end > end))
@@ -51,8 +58,8 @@ function separateMonths(parts: readonly ReadPart[]): void {
 }
 
 /** Parts that share a block change together. */
-function groupsOf(parts: readonly ReadPart[]): ReadPart[][] {
-  const groups: ReadPart[][] = []
+function groupsOf(parts: readonly ReadTypedPart[]): ReadTypedPart[][] {
+  const groups: ReadTypedPart[][] = []
   for (const [index, part] of parts.entries())
     if (index > 0 && parts[index - 1]?.read.at(-1) === part.read[0]) groups.at(-1)?.push(part)
     else groups.push([part])
@@ -60,13 +67,13 @@ function groupsOf(parts: readonly ReadPart[]): ReadPart[][] {
 }
 
 /** Only new lines change, and the line that she is typing never joins the one above. */
-const mayChange = ({ line, words, marker, read }: ReadPart): boolean =>
+const mayChange = ({ line, words, marker, read }: ReadTypedPart): boolean =>
   line !== undefined && (words !== UNFINISHED || [words, marker + words].includes(read.at(-1)?.text ?? ''))
 
-const wordsStart = ({ end, words }: ReadPart): number => end - words.length
+const wordsStart = ({ end, words }: ReadTypedPart): number => end - words.length
 
 /** Each block takes the id of the line that its words start in, if it is the first to do so. */
-function revisionOf(parts: ReadPart[], makeId: () => BlockId): Revision {
+function revisionOf(parts: ReadTypedPart[], makeId: () => BlockId): Revision {
   const unused = new Set(parts)
   const isAutomatic = ({ start, end }: ReadBlock): boolean =>
     parts.some(
@@ -123,7 +130,7 @@ export function reviseLines(
   lines: ReadonlyMap<BlockId, NewLine>,
   makeId: () => BlockId,
 ): Revision[] {
-  const parts = readWithMarkers(partsOf(text.blocks, text.labels, lines))
+  const parts = readWithMarkers(typedPartsOf(text.blocks, text.labels, lines))
   keepKinds(parts)
   separateMonths(parts)
   const groups = groupsOf(parts).filter((group) => group.every(mayChange))

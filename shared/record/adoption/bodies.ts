@@ -10,7 +10,7 @@ import {
   type RoundTerms,
 } from './events.ts'
 import { type PresetId, presetOf, PRESETS } from './presets.ts'
-import type { Rule } from './rule.ts'
+import type { VotingRule } from './rule.ts'
 
 type Lang = Plan['lang']
 
@@ -127,7 +127,10 @@ const BODY_PRESETS: Record<MeetingBody, PresetId> = {
 }
 
 /** Votes in the app are named and paper ballots are secret, whatever the preset says. */
-export function ruleFor(meeting: Pick<MeetingDetails, 'body' | 'rule'>, method: MeetingMethod | null): Rule {
+export function ruleFor(
+  meeting: Pick<MeetingDetails, 'body' | 'rule'>,
+  method: MeetingMethod | null,
+): VotingRule {
   const rule = meeting.rule ?? PRESETS[BODY_PRESETS[meeting.body]].rule
   if (method === 'named') return { ...rule, secret: false }
   return method === 'paper' && meeting.rule === null ? { ...rule, secret: true } : rule
@@ -161,12 +164,12 @@ const VOTING_ROLES: Record<MeetingBody, readonly Role[]> = {
 }
 
 /** `guest` marks someone whom only a consultation's link admitted. */
-export type Candidate = { id: UserId; role: Role; guest?: boolean | undefined }
+export type PossibleVoter = { id: UserId; role: Role; guest?: boolean | undefined }
 
-const rankOf = ({ role }: Candidate): number => (role === 'chair' ? 0 : role === 'member' ? 1 : 2)
+const rankOf = ({ role }: PossibleVoter): number => (role === 'chair' ? 0 : role === 'member' ? 1 : 2)
 
 /** Those who vote, officers first: the people whom the chair ticked, or else the body's own. */
-export function rollOf<Person extends Candidate>(
+export function rollOf<Person extends PossibleVoter>(
   { body, voters }: Pick<MeetingDetails, 'body' | 'voters'>,
   members: readonly Person[],
 ): Person[] {

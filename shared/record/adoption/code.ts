@@ -2,7 +2,7 @@
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 
 /** The first 120 bits of a fingerprint as six groups of four characters, for the minutes. */
-export function codeOf(fingerprint: string): string {
+export function checkCodeOf(fingerprint: string): string {
   return Array.from({ length: 6 }, (_, group) => {
     const bits = Number.parseInt(fingerprint.slice(group * 5, group * 5 + 5), 16)
     return [15, 10, 5, 0].map((shift) => ALPHABET[(bits >> shift) & 31]).join('')
@@ -19,4 +19,4 @@ const normalize = (code: string): string =>
 
 /** Compares a typed code in full, ignoring case, width, separators and look-alike letters. */
 export const matchesCode = (fingerprint: string, typed: string): boolean =>
-  normalize(typed) === normalize(codeOf(fingerprint))
+  normalize(typed) === normalize(checkCodeOf(fingerprint))

@@ -1,7 +1,7 @@
 import type { UserId } from '#shared/plan/ids.ts'
 import type { RefusalCode, Rejection } from '#shared/plan/validation/refusals.ts'
 import type { Role } from '../roles.ts'
-import { changedFields } from './corrections.ts'
+import { correctedMeetingFields } from './corrections.ts'
 import {
   type AdoptionEvent,
   type AdoptionEventOf,
@@ -15,16 +15,16 @@ import {
   countOf,
   currentRound,
   missingVotes,
-  recordOf,
-  resultOf,
+  meetingRecordOf,
+  roundResult,
   type Round,
   type Rounds,
   stuckTellers,
-  termsOf,
+  roundTermsOf,
   wasAdopted,
   withChanges,
 } from './rounds.ts'
-import { addsUp, evaluate, quorumFault } from './rule.ts'
+import { isCountConsistent, evaluate, quorumFault } from './rule.ts'
 
 /** `at` is the server's time. A device passes null, which skips the checks that need a clock. */
 export type Actor = { user: UserId; role: Role; at: number | null }
@@ -59,14 +59,14 @@ function validateTerms(terms: RoundTerms, { user, at }: Actor): Rejection | null
 }
 
 function validateTally({ eligible, rule, tellers }: RoundTerms, tally: Tally): RefusalCode | null {
-  if (!addsUp({ ...tally, eligible })) return 'tally-invalid'
+  if (!isCountConsistent({ ...tally, eligible })) return 'tally-invalid'
   return rule.secret && tellers.length === 0 && !tally.signedBy?.length ? 'tellers-required' : null
 }
 
 function decideOpening(rounds: Rounds, actor: Actor, body: OpeningEvent): Rejection | null {
   if (actor.role !== 'chair') return 'not-allowed'
   if (currentRound(rounds) !== null) return 'plan-frozen'
-  const terms = termsOf(body)
+  const terms = roundTermsOf(body)
   return validateTerms(terms, actor) ?? ('tally' in body ? validateTally(terms, body.tally) : null)
 }
 
@@ -95,12 +95,12 @@ export function canClose(round: Round, at: number | null): boolean {
 
 function decideCorrection(round: Round, body: AdoptionEventOf<'meeting-corrected'>): RefusalCode | null {
   if (round.method === 'named') return 'not-allowed'
-  const before = recordOf(round)
+  const before = meetingRecordOf(round)
   if (before === null) return 'conflict'
   if (round.corrections?.length === MAX_CORRECTIONS) return 'too-large'
   const after = withChanges(before, body)
-  if (changedFields(before, after).length === 0) return 'conflict'
-  if (!addsUp(after)) return 'tally-invalid'
+  if (correctedMeetingFields(before, after).length === 0) return 'conflict'
+  if (!isCountConsistent(after)) return 'tally-invalid'
   // The text has been open to edits since the round failed.
   return !wasAdopted(round) && evaluate(round.rule, after).outcome === 'adopted' ? 'record-again' : null
 }
@@ -141,6 +141,6 @@ export function decideAdoption(rounds: Rounds, actor: Actor, body: AdoptionEvent
     case 'round-closed':
       if (!isChair || round.method !== 'named') return 'not-allowed'
       if (!canClose(round, actor.at)) return 'votes-outstanding'
-      return resultOf(round).outcome === body.outcome ? null : 'conflict'
+      return roundResult(round).outcome === body.outcome ? null : 'conflict'
   }
 }

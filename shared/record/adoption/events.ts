@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
-import { MAX_VOTERS, Outcome, Rule } from './rule.ts'
+import { MAX_VOTERS, VoteOutcome, VotingRule } from './rule.ts'
 
 const MAX_TELLERS = 20
 export const MAX_REASON_LENGTH = 200
@@ -56,7 +56,7 @@ export const MeetingDetails = z.object({
   /** When the notice of the meeting was issued. */
   noticeDate: z.iso.date().nullable(),
   method: MeetingMethod.nullable(),
-  rule: Rule.nullable(),
+  rule: VotingRule.nullable(),
   eligible: People.min(1).nullable(),
   voters: z.array(UserId).max(MAX_VOTERS).nullable(),
 })
@@ -81,11 +81,15 @@ export const Tally = z.object({
 })
 export type Tally = z.infer<typeof Tally>
 
-export const Counts = Tally.pick({ present: true, yes: true, no: true, abstain: true, invalid: true }).extend(
-  {
-    eligible: People.min(1),
-  },
-)
+export const MeetingCounts = Tally.pick({
+  present: true,
+  yes: true,
+  no: true,
+  abstain: true,
+  invalid: true,
+}).extend({
+  eligible: People.min(1),
+})
 
 /** Why the chair corrects something, and on which day. The server checks the day. */
 export const Grounds = z.object({ on: z.iso.date(), reason: z.string().trim().min(1).max(MAX_REASON_LENGTH) })
@@ -100,7 +104,7 @@ const Motion = z.object({
   meeting: Line.min(1),
   /** Without it, `bodyOf` infers one. */
   body: MeetingBody.optional(),
-  rule: Rule,
+  rule: VotingRule,
   /** 应到. */
   eligible: People.min(1),
   /** All eligible voters. A meeting may leave it empty. */
@@ -152,7 +156,7 @@ export const AdoptionEvent = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('round-closed'),
     ...inRound,
-    outcome: Outcome,
+    outcome: VoteOutcome,
     date: z.iso.date(),
     note: Note.optional(),
   }),
@@ -164,7 +168,7 @@ export const AdoptionEvent = z.discriminatedUnion('kind', [
   Grounds.extend({
     kind: z.literal('meeting-corrected'),
     ...inRound,
-    changes: Counts.extend({ meeting: Line.min(1), date: z.iso.date() }).partial(),
+    changes: MeetingCounts.extend({ meeting: Line.min(1), date: z.iso.date() }).partial(),
   }),
 ])
 export type AdoptionEvent = z.infer<typeof AdoptionEvent>

@@ -1,9 +1,9 @@
 /** A rule and its arithmetic in words, for screens, minutes and the public page. */
 import type { Plan } from '#shared/plan/plan.ts'
-import { type Result, type Rule, type Threshold, votesCast } from './rule.ts'
+import { type VoteResult, type VotingRule, type Threshold, votesCast } from './rule.ts'
 
 type Lang = Plan['lang']
-type Base = Rule['passing']['base']
+type Base = VotingRule['passing']['base']
 type Wording = {
   /** Without a base, the share stands alone. */
   share: (threshold: Threshold, base?: Base) => string
@@ -17,8 +17,8 @@ type Wording = {
   notCast: string
   /** Follows the count under such a rule. */
   cast: (votes: number) => string
-  attendance: (result: Result, share: string | null, short: number) => string
-  count: (result: Result) => string
+  attendance: (result: VoteResult, share: string | null, short: number) => string
+  count: (result: VoteResult) => string
   passing: (needed: number, share: string, short: number) => string
 }
 
@@ -120,24 +120,24 @@ export const explainShare = (threshold: Threshold, lang: Lang, base?: Base): str
   WORDING[lang].share(threshold, base)
 
 /** Null if the rule sets no quorum. With a base, a share names it. */
-export function explainQuorum({ attendance }: Rule, lang: Lang, base?: 'eligible'): string | null {
+export function explainQuorum({ attendance }: VotingRule, lang: Lang, base?: 'eligible'): string | null {
   if (attendance.people !== undefined) return WORDING[lang].people(attendance.people)
   return attendance.numerator === 0 ? null : explainShare(attendance, lang, base)
 }
 
-export const explainMajority = ({ passing }: Rule, lang: Lang): string =>
+export const explainMajority = ({ passing }: VotingRule, lang: Lang): string =>
   explainShare(passing, lang, passing.base)
 
 /** A sentence to append to a rule that counts only the votes cast. It is empty for other rules. */
-export const explainUncounted = ({ passing }: Rule, lang: Lang): string =>
+export const explainUncounted = ({ passing }: VotingRule, lang: Lang): string =>
   passing.base === 'cast' ? WORDING[lang].notCast : ''
 
-export const explainRule = (rule: Rule, lang: Lang): string =>
+export const explainRule = (rule: VotingRule, lang: Lang): string =>
   WORDING[lang].rule(explainQuorum(rule, lang), explainMajority(rule, lang), rule.passing.base) +
   explainUncounted(rule, lang)
 
 /** One line on attendance and one on the votes. */
-export function explainResult(rule: Rule, result: Result, lang: Lang): string[] {
+export function explainResult(rule: VotingRule, result: VoteResult, lang: Lang): string[] {
   const words = WORDING[lang]
   const quorum = rule.attendance.people === undefined ? explainQuorum(rule, lang) : words.stated
   return [

@@ -1,7 +1,12 @@
 /** Corrections in words, for screens, files and the public page. */
 import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { changedFields, type Correction, type MeetingRecord, type Reopening } from './corrections.ts'
+import {
+  correctedMeetingFields,
+  type MeetingCorrection,
+  type MeetingRecord,
+  type Reopening,
+} from './corrections.ts'
 
 type Field = keyof MeetingRecord
 
@@ -66,21 +71,21 @@ export const oneLine = (text: string): string => text.replace(/[\s\p{Cc}]+/gu, '
 
 /** The original values, the new ones and the reason. shared/reading/inputs/exportMarks.ts recognizes it. */
 function correctionLine(
-  { on, reason, before, after }: Correction,
+  { on, reason, before, after }: MeetingCorrection,
   lang: Plan['lang'],
   locale?: string,
 ): string {
   const words = CORRECTION_WORDS[lang]
   const value = (record: MeetingRecord, field: Field): string =>
     field === 'date' ? formatDate(record.date, lang, locale) : String(record[field])
-  const changes = changedFields(before, after).map((field) =>
+  const changes = correctedMeetingFields(before, after).map((field) =>
     words.change(words.fields[field], value(before, field), value(after, field)),
   )
   return oneLine(words.line(formatDate(on, lang, locale), changes, reason))
 }
 
 export const correctionLines = (
-  { corrections = [] }: { corrections?: readonly Correction[] | undefined },
+  { corrections = [] }: { corrections?: readonly MeetingCorrection[] | undefined },
   lang: Plan['lang'],
   locale?: string,
 ): string[] => corrections.map((correction) => correctionLine(correction, lang, locale))

@@ -1,6 +1,6 @@
 import { canonical } from '../journal.ts'
 import type { MeetingBody } from './events.ts'
-import { quorumOf, type Rule, type Threshold } from './rule.ts'
+import { quorumOf, type VotingRule, type Threshold } from './rule.ts'
 
 const MORE_THAN_HALF: Threshold = { numerator: 1, denominator: 2, strict: true }
 const HALF: Threshold = { numerator: 1, denominator: 2, strict: false }
@@ -21,7 +21,7 @@ export const PRESET_IDS = [
 export type PresetId = (typeof PRESET_IDS)[number]
 
 /** `source` cites where the two thresholds come from. Null means that no regulation sets them. */
-export const PRESETS: Record<PresetId, { rule: Rule; source: string | null }> = {
+export const PRESETS: Record<PresetId, { rule: VotingRule; source: string | null }> = {
   committee: {
     rule: { ...OPEN_VOTE, attendance: MORE_THAN_HALF, passing: { ...MORE_THAN_HALF, base: 'eligible' } },
     source: null,
@@ -53,14 +53,14 @@ export const PRESETS: Record<PresetId, { rule: Rule; source: string | null }> = 
 }
 
 /** A quorum in people matches a preset whatever its number. */
-const shares = ({ attendance, passing }: Rule): string =>
+const shares = ({ attendance, passing }: VotingRule): string =>
   canonical([{ ...attendance, people: undefined }, passing])
 
 /**
  * The preset that a rule matches, so that an edited rule never cites a source. The regulations on congresses ask for
  * a secret ballot, and only a workers' congress falls under the one for enterprises.
  */
-export function presetOf(rule: Rule, body: MeetingBody = 'workers'): PresetId | null {
+export function presetOf(rule: VotingRule, body: MeetingBody = 'workers'): PresetId | null {
   const matches = PRESET_IDS.filter((id) => shares(PRESETS[id].rule) === shares(rule))
   if (body !== 'workers' && matches.includes('school')) return 'school'
   return matches.find((id) => PRESETS[id].rule.secret === rule.secret) ?? null

@@ -1,14 +1,14 @@
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { type Change, difference } from '#shared/plan/compare/difference.ts'
+import { type BlockDifference, difference } from '#shared/plan/compare/difference.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { mastheadOf } from '#shared/plan/blocks/masthead.ts'
 import { asTyped } from '#shared/reading/render/annex.ts'
-import type { RenderedBlock, Table, TableCell } from '#shared/reading/render/tree.ts'
+import type { RenderedBlock, RenderedTable, TableCell } from '#shared/reading/render/tree.ts'
 import { blockText, walk } from '#shared/reading/render/walk.ts'
 import { canonical } from '../journal.ts'
 import type { FrozenPlan } from './frozen.ts'
 
-export type Version = Pick<FrozenPlan, 'document' | 'typed' | 'plan'>
+export type RedlineVersion = Pick<FrozenPlan, 'document' | 'typed' | 'plan'>
 
 /** `row` places a line of a table. */
 type Line = Block & { row?: string }
@@ -19,7 +19,7 @@ const cellText = ({ blocks }: TableCell): string =>
   blocks.map((block) => ('runs' in block ? blockText(block).trim() : '')).join('')
 
 /** The month beside or above a cell, or else its row's first cell. */
-function placeOf({ rows }: Table, row: number, cell: TableCell): string {
+function placeOf({ rows }: RenderedTable, row: number, cell: TableCell): string {
   const beside = rows
     .slice(0, row + 1)
     .flatMap((cells, at) => cells.filter(({ rowSpan, column }) => at + rowSpan > row && column < cell.column))
@@ -29,13 +29,13 @@ function placeOf({ rows }: Table, row: number, cell: TableCell): string {
   return [...beside, ...above].find((text) => PERIOD.test(text)) ?? beside[0] ?? ''
 }
 
-const idsOf = (version: Version): (string | null)[] =>
+const idsOf = (version: RedlineVersion): (string | null)[] =>
   [...walk(asTyped(version).blocks)].flatMap((block) =>
     block.type === 'table' ? block.rows.flat().map(({ id }) => id) : 'id' in block ? [block.id] : [],
   )
 
 /** One block per printed line. `fix` holds what matters beyond its words, so that a change there is flagged. */
-function printedLines(version: Version, other: Version): Line[] {
+function printedLines(version: RedlineVersion, other: RedlineVersion): Line[] {
   // A changed field is shown in its sentence, and not as a bare cell of an annex whose rows are renumbered.
   const [document, { plan }] = [asTyped(version), version]
   const known = new Set(idsOf(other))
@@ -51,7 +51,7 @@ function printedLines(version: Version, other: Version): Line[] {
 
   let month = ''
   let tables = 0
-  const flattenTable = (table: Table, number: number): Line[] =>
+  const flattenTable = (table: RenderedTable, number: number): Line[] =>
     table.rows.flatMap((cells, row) => {
       const rowId = cells.find(({ id }) => lasting(id))?.id ?? `${number} ${row}`
       return cells.flatMap((cell) => {
@@ -96,7 +96,10 @@ function printedLines(version: Version, other: Version): Line[] {
 }
 
 /** What an amendment changes in the adopted version, including numbers, month headings and corrections. */
-export function redline(adopted: Version, amended: Version): (Change & Pick<Line, 'row'>)[] {
+export function redline(
+  adopted: RedlineVersion,
+  amended: RedlineVersion,
+): (BlockDifference & Pick<Line, 'row'>)[] {
   const [before, after] = [printedLines(adopted, amended), printedLines(amended, adopted)]
   const rows = new Map<Block, string | undefined>([...before, ...after].map((line) => [line, line.row]))
   return difference(before, after).map((change) => {

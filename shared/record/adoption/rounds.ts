@@ -1,7 +1,7 @@
 import type { Draft } from 'immer'
 import type { EventId, UserId } from '#shared/plan/ids.ts'
 import type { Stage } from '../roles.ts'
-import { type Correction, MeetingRecord } from './corrections.ts'
+import { type MeetingCorrection, MeetingRecord } from './corrections.ts'
 import {
   type AdoptionEvent,
   type AdoptionEventOf,
@@ -13,7 +13,7 @@ import {
   type Tally,
   type VoteChoice,
 } from './events.ts'
-import { type Count, evaluate, type Outcome, type Result } from './rule.ts'
+import { type VoteCount, evaluate, type VoteOutcome, type VoteResult } from './rule.ts'
 
 /** An event's id, author and server time. `at` is null while it is in the outbox. */
 export type EventStamp = { id: EventId; author: UserId; at: number | null }
@@ -23,9 +23,9 @@ export type Vote = EventStamp & { choice: VoteChoice; byTelephone: boolean }
 export type Round = EventStamp &
   RoundTerms & {
     /** 'void' was adopted, until a correction made its tally fail. */
-    status: 'open' | 'withdrawn' | 'void' | Outcome
+    status: 'open' | 'withdrawn' | 'void' | VoteOutcome
     /** Oldest first. The round's other fields hold the corrected values. */
-    corrections?: readonly Correction[]
+    corrections?: readonly MeetingCorrection[]
     /** What was typed about its meeting when it ended without an adoption. Set by meeting.ts. */
     details?: Partial<MeetingDetails>
     /** Voters and tellers who were removed from the committee while the round was open. */
@@ -39,7 +39,7 @@ export type Round = EventStamp &
 /** Oldest first. Only the last can be open, adopted or void. */
 export type Rounds = readonly Round[]
 
-export function termsOf(body: OpeningEvent): RoundTerms {
+export function roundTermsOf(body: OpeningEvent): RoundTerms {
   if (body.kind === 'round-opened') {
     const { kind: _kind, ...terms } = body
     return terms
@@ -49,7 +49,7 @@ export function termsOf(body: OpeningEvent): RoundTerms {
 }
 
 /** With named votes, those who voted are present. */
-export function countOf({ eligible, tally, votes }: Round): Count {
+export function countOf({ eligible, tally, votes }: Round): VoteCount {
   if (tally !== null) {
     const { present, yes, no, abstain, invalid } = tally
     return { eligible, present, yes, no, abstain, invalid }
@@ -60,10 +60,10 @@ export function countOf({ eligible, tally, votes }: Round): Count {
 }
 
 /** The result so far; final once the round has ended. */
-export const resultOf = (round: Round): Result => evaluate(round.rule, countOf(round))
+export const roundResult = (round: Round): VoteResult => evaluate(round.rule, countOf(round))
 
 /** Null unless a meeting's tally decided the round. Only such a round can be corrected. */
-export const recordOf = (round: Round): MeetingRecord | null =>
+export const meetingRecordOf = (round: Round): MeetingRecord | null =>
   round.tally !== null && round.end?.date
     ? { meeting: round.meeting, date: round.end.date, ...countOf(round) }
     : null
@@ -92,7 +92,7 @@ export const missingVotes = ({ roster, votes, left }: Round): number =>
   roster.filter(({ id }) => id !== null && !votes.has(id) && !left.includes(id)).length
 
 function correct(round: Draft<Round>, body: AdoptionEventOf<'meeting-corrected'>): void {
-  const before = recordOf(round)
+  const before = meetingRecordOf(round)
   if (before === null || round.tally === null || round.end === null) return
   const after = withChanges(before, body)
   const { meeting, eligible, ...tally } = after
@@ -100,7 +100,7 @@ function correct(round: Draft<Round>, body: AdoptionEventOf<'meeting-corrected'>
   Object.assign(round, { meeting, eligible })
   Object.assign(round.tally, tally)
   round.end.date = after.date
-  const { outcome } = resultOf(round)
+  const { outcome } = roundResult(round)
   if (wasAdopted(round)) round.status = outcome === 'adopted' ? outcome : 'void'
   else if (outcome !== 'adopted') round.status = outcome
 }
@@ -110,7 +110,7 @@ function finish(
   stamp: EventStamp,
   { date, note = '' }: Pick<Tally, 'date' | 'note'>,
 ): void {
-  round.status = resultOf(round).outcome
+  round.status = roundResult(round).outcome
   round.end = { ...stamp, date, reason: note }
 }
 
@@ -171,7 +171,7 @@ export function applyEvent(rounds: Draft<Rounds>, { id, author, at, body }: AnyE
   if (opensRound(body) && currentRound(rounds) === null)
     rounds.push({
       ...stamp,
-      ...termsOf(body),
+      ...roundTermsOf(body),
       status: 'open',
       left: [],
       votes: new Map(),

@@ -48,7 +48,7 @@ export const quorumOf = (people: number | null): z.infer<typeof Quorum> => ({
   people,
 })
 
-export const Rule = z.object({
+export const VotingRule = z.object({
   attendance: Quorum,
   /** The share of `base` that must vote yes. The votes `cast` are those for and against. */
   passing: z
@@ -63,15 +63,15 @@ export const Rule = z.object({
   noticeDays: Days,
   publicityDays: Days,
 })
-export type Rule = z.infer<typeof Rule>
+export type VotingRule = z.infer<typeof VotingRule>
 
 /** `invalid` counts spoiled and unreturned ballots. */
-export type Count = Record<'eligible' | 'present' | 'yes' | 'no' | 'abstain' | 'invalid', number>
+export type VoteCount = Record<'eligible' | 'present' | 'yes' | 'no' | 'abstain' | 'invalid', number>
 
-export const Outcome = z.enum(['adopted', 'no-quorum', 'rejected'])
-export type Outcome = z.infer<typeof Outcome>
+export const VoteOutcome = z.enum(['adopted', 'no-quorum', 'rejected'])
+export type VoteOutcome = z.infer<typeof VoteOutcome>
 
-export type Result = Count & { presentNeeded: number; yesNeeded: number; outcome: Outcome }
+export type VoteResult = VoteCount & { presentNeeded: number; yesNeeded: number; outcome: VoteOutcome }
 
 /** The fewest people out of `base` that meet a threshold, and never zero. Uses integers only. */
 export function needed({ numerator, denominator, strict }: Threshold, base: number): number {
@@ -82,14 +82,14 @@ export function needed({ numerator, denominator, strict }: Threshold, base: numb
 }
 
 /** Whether the rule has only shares of those eligible or present. */
-export const hasOnlyShares = ({ attendance, passing }: Rule): boolean =>
+export const hasOnlyShares = ({ attendance, passing }: VotingRule): boolean =>
   attendance.people === undefined && passing.base !== 'cast'
 
 /** Abstentions and invalid ballots are not cast. */
-export const votesCast = ({ yes, no }: Count): number => yes + no
+export const votesCast = ({ yes, no }: VoteCount): number => yes + no
 
 /** A quorum that nobody has stated is never met. */
-export function evaluate({ attendance, passing }: Rule, count: Count): Result {
+export function evaluate({ attendance, passing }: VotingRule, count: VoteCount): VoteResult {
   const presentNeeded =
     attendance.people === undefined ? needed(attendance, count.eligible) : (attendance.people ?? Infinity)
   const yesNeeded = needed(passing, passing.base === 'cast' ? votesCast(count) : count[passing.base])
@@ -99,7 +99,7 @@ export function evaluate({ attendance, passing }: Rule, count: Count): Result {
 
 /** Why a body of this size cannot vote under the rule's quorum, or null. */
 export function quorumFault(
-  { attendance: { people } }: Rule,
+  { attendance: { people } }: VotingRule,
   eligible: number,
 ): 'unstated' | 'too-high' | null {
   if (people === undefined) return null
@@ -108,5 +108,5 @@ export function quorumFault(
 }
 
 /** Whether everyone present is eligible and counted exactly once. */
-export const addsUp = ({ eligible, present, yes, no, abstain, invalid }: Count): boolean =>
+export const isCountConsistent = ({ eligible, present, yes, no, abstain, invalid }: VoteCount): boolean =>
   present <= eligible && yes + no + abstain + invalid === present

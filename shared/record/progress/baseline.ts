@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { BlockId, EventId, PlanId } from '#shared/plan/ids.ts'
 import { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { BudgetTotal } from '#shared/reading/budget/schema.ts'
-import { Key, Rating, DateSpan, Status } from './events.ts'
+import { Key, Rating, DateSpan, WorkStatus } from './events.ts'
 
 /** A row of the score sheet, as read from the text. `points` is null if the text states none. */
 export const Criterion = z.object({
@@ -81,13 +81,13 @@ export type TrackedMeasure = z.infer<typeof TrackedMeasure>
 /** How a year stood when `event` closed it. */
 const Closed = z.object({
   event: EventId,
-  counts: z.record(z.enum([...Status.options, 'total']), z.int()),
+  counts: z.record(z.enum([...WorkStatus.options, 'total']), z.int()),
   planned: z.number().nullable(),
   /** Without the hidden ones. */
   rows: z.array(
     z.object({
       key: Key,
-      status: z.enum([...Status.options, 'unreported']),
+      status: z.enum([...WorkStatus.options, 'unreported']),
       goal: z
         .object({
           actual: z.number().nullable(),

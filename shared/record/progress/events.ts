@@ -22,8 +22,8 @@ export const Key = z.string().min(1).max(100)
 export const DateSpan = z.object({ first: z.iso.date(), last: z.iso.date() })
 export type DateSpan = z.infer<typeof DateSpan>
 
-export const Status = z.enum(['not-started', 'under-way', 'done', 'postponed', 'cancelled'])
-export type Status = z.infer<typeof Status>
+export const WorkStatus = z.enum(['not-started', 'under-way', 'done', 'postponed', 'cancelled'])
+export type WorkStatus = z.infer<typeof WorkStatus>
 
 /** 达标, 基本达标, 未达标. */
 export const Rating = z.enum(['met', 'mostly-met', 'not-met'])
@@ -54,7 +54,7 @@ export const ReportContent = z.object({
       unplanned: z.boolean(),
     })
     .optional(),
-  status: Status.optional(),
+  status: WorkStatus.optional(),
   /** The new due date of postponed work. */
   until: z.iso.date().optional(),
   /** For postponed and cancelled work, the reason. */
@@ -81,7 +81,7 @@ export const ReportContent = z.object({
 })
 export type ReportContent = z.infer<typeof ReportContent>
 
-export const needsReason = (status?: Status): boolean => status === 'postponed' || status === 'cancelled'
+export const needsReason = (status?: WorkStatus): boolean => status === 'postponed' || status === 'cancelled'
 
 const fault = (key: keyof ReportContent, reason: string): Fault => ({ field: `body.content.${key}`, reason })
 

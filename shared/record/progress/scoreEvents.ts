@@ -4,12 +4,12 @@ import { EventId } from '#shared/plan/ids.ts'
 import { Key, MAX_ATTACHMENTS, MAX_POINTS, MAX_SCORES, MAX_TITLE_LENGTH } from './events.ts'
 
 export const MAX_CRITERION_LENGTH = 2_000
-export const MAX_REASON_LENGTH = 500
+export const MAX_SCORE_REASON_LENGTH = 500
 export const MAX_CITED_REPORTS = 100
 
 const Text = z.string().trim().max(MAX_CRITERION_LENGTH)
 const Group = z.string().trim().max(MAX_TITLE_LENGTH)
-export const Reason = z.string().trim().max(MAX_REASON_LENGTH)
+export const ScoreReason = z.string().trim().max(MAX_SCORE_REASON_LENGTH)
 
 /** Each changes only the fields that it names. */
 export const SheetEvent = z.discriminatedUnion('kind', [
@@ -31,8 +31,8 @@ export const SheetEvent = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('score-explained'),
     row: Key,
-    reason: Reason.optional(),
-    reviewReason: Reason.optional(),
+    reason: ScoreReason.optional(),
+    reviewReason: ScoreReason.optional(),
     files: z.array(Attachment).max(MAX_ATTACHMENTS).optional(),
     reports: z.array(EventId).max(MAX_CITED_REPORTS).optional(),
   }),
@@ -40,7 +40,7 @@ export const SheetEvent = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('review-explained'),
     reasons: z
-      .array(z.object({ row: Key, reason: Reason.optional() }))
+      .array(z.object({ row: Key, reason: ScoreReason.optional() }))
       .min(1)
       .max(MAX_SCORES),
   }),

@@ -5,7 +5,7 @@
  */
 import { z } from 'zod'
 import { NODE_DEPTH, NODES } from '../schema.ts'
-import { type Attrs, createNode, type Node, parseJson, sameValue } from './node.ts'
+import { type Attrs, createNode, type Node, parseUntrustedJson, sameValue } from './node.ts'
 
 const LISTS = [NODES.bulletList, NODES.orderedList] as const
 const Path = z
@@ -56,7 +56,7 @@ export function nestLists(blocks: readonly Node[]): Node[] {
       continue
     }
     const { list, listItem, listRestart, ...attrs } = block.attrs
-    const path = parseJson(Path, list) ?? []
+    const path = parseUntrustedJson(Path, list) ?? []
     open.splice(path.length)
     let parent = result
     for (const [depth, level] of path.entries()) {

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { type Attrs, changedKeys, HARD_BREAK, parseJson, sameValue } from './node.ts'
+import { type Attrs, changedKeys, HARD_BREAK, parseUntrustedJson, sameValue } from './node.ts'
 
 const Marks = z.record(z.string(), z.unknown())
 
@@ -19,7 +19,7 @@ export function encodeMarks(marks: Attrs): string {
   return json === '{}' ? '' : json
 }
 
-export const decodeMarks = (marks: string): Record<string, unknown> => parseJson(Marks, marks) ?? {}
+export const decodeMarks = (marks: string): Record<string, unknown> => parseUntrustedJson(Marks, marks) ?? {}
 
 /** Three-way merge of one character's marks; null if the sides changed one mark differently. */
 export function mergeMarks(base: string, ours: string, theirs: string): string | null {

@@ -134,7 +134,7 @@ export function addTo<K, V>(groups: Map<K, V[]>, key: K, value: V): void {
 }
 
 /** Parses JSON that another client may have written; null if it is malformed. */
-export function parseJson<T>(schema: z.ZodType<T>, json: unknown): T | null {
+export function parseUntrustedJson<T>(schema: z.ZodType<T>, json: unknown): T | null {
   if (typeof json !== 'string' || json === '') return null
   try {
     return schema.parse(JSON.parse(json))

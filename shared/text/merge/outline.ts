@@ -15,7 +15,7 @@ export function hasId(node: Node | undefined, ids: readonly string[]): boolean {
 }
 
 /** A heading's level; Infinity for any other block. */
-export const levelOf = (node: Node): number =>
+export const outlineLevel = (node: Node): number =>
   node.type === NODES.heading ? Number(node.attrs['level'] ?? 1) : Infinity
 
 export const isHeading = (node: Node): boolean => node.type === NODES.heading
@@ -24,7 +24,7 @@ export const isHeading = (node: Node): boolean => node.type === NODES.heading
 export const until = (nodes: Body, stops: (node: Node, index: number) => boolean): Body =>
   nodes.some(stops) ? nodes.slice(0, nodes.findIndex(stops)) : nodes
 
-export const monthsOf = (node: Node | undefined): unknown =>
+export const monthsAttribute = (node: Node | undefined): unknown =>
   node?.type === NODES.monthlyItem ? (node.attrs['months'] ?? '') : undefined
 
 /** The id of the heading that a block is or is under; '' above the first, and undefined if the block is gone. */
@@ -33,6 +33,6 @@ export const sectionOf = (body: Body, id: string): string | undefined => {
   return index < 0 ? undefined : (firstIds(body.slice(0, index + 1).filter(isHeading)).at(-1) ?? '')
 }
 
-export const sectionsOf = (body: Body, nodes: Body): string[] => [
+export const sectionIdsOf = (body: Body, nodes: Body): string[] => [
   ...new Set(firstIds(nodes).flatMap((id) => sectionOf(body, id) ?? [])),
 ]

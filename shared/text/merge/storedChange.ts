@@ -9,7 +9,7 @@ const Id = z.string().max(64)
 const Neighbours = z.array(Id).max(MAX_NEIGHBOURS)
 
 /** Where a run of new or moved blocks stands in the wanted text (place.ts). */
-const Place = z.object({
+const ChangePlace = z.object({
   blocks: z.array(Id),
   /** The heading that it is under. */
   section: Id.optional(),
@@ -22,7 +22,7 @@ const Place = z.object({
   /** Neighbours that other changes add or move, and that may not be in their place yet. */
   unsettled: Neighbours.optional(),
 })
-export type Place = z.infer<typeof Place>
+export type ChangePlace = z.infer<typeof ChangePlace>
 
 /** A task's time before and after the edits that a change is one of. It is null where there is no such task. */
 const TaskTime = z.object({ title: z.string(), from: z.string().nullable(), to: z.string().nullable() })
@@ -45,7 +45,7 @@ const Tasks = z.object({
  * Blocks as they were and as they are wanted. A three-way merge applies it to a later text (change.ts).
  * Changes are stored in hashed events, so a new field must be optional, and needs a new SCHEMA_VERSION.
  */
-export const Change = z.object({
+export const StoredChange = z.object({
   version: z.literal(1),
   /** The table cell that holds the blocks; null for the body. */
   cell: z.string().nullable(),
@@ -59,7 +59,7 @@ export const Change = z.object({
   sections: z.array(Id).optional(),
   /** Ids of the blocks that it moves: to their `places`, or else behind `after`. */
   move: z.array(z.string()),
-  places: z.array(Place).optional(),
+  places: z.array(ChangePlace).optional(),
   from: z.array(StoredNode),
   to: z.array(StoredNode),
   /** Typed numbers (1、 2、) stay as they are written, and their list is not counted again. */
@@ -68,4 +68,4 @@ export const Change = z.object({
   isContested: z.boolean().optional(),
   tasks: Tasks.optional(),
 })
-export type Change = z.infer<typeof Change>
+export type StoredChange = z.infer<typeof StoredChange>

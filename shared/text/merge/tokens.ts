@@ -6,7 +6,7 @@ import { type Node, ownText, type Run } from './node.ts'
 export { splitTokens }
 
 /** A block of one version. Blocks that are the same in several versions share a key. */
-export type Line = {
+export type TokenLine = {
   node: Node
   key: string
   index: number
@@ -14,7 +14,7 @@ export type Line = {
   /** On a side's line: where it starts in the base. Unset for a wholly new block. */
   origin?: Token | undefined
   /** On a side's line: another line from which its new text may come. The two are merged together. */
-  mergedWith?: Line
+  mergedWith?: TokenLine
 }
 
 export type Token = {
@@ -23,7 +23,7 @@ export type Token = {
   /** Per UTF-16 unit. */
   marks: readonly string[]
   items: readonly number[]
-  line: Line
+  line: TokenLine
   /** On a side's token: the base token that it is. */
   base: Token | null
   /** The match with `base` may be a coincidence. */
@@ -40,7 +40,7 @@ export const isHan = (token: Pick<Token, 'text'> | undefined): boolean =>
   /^\p{Script=Han}$/u.test(token?.text ?? '')
 
 /** The shortest runs that can be a word: a longer token, or two Chinese characters. */
-export const wordsOf = <T extends Pick<Token, 'text'>>(tokens: readonly T[]): T[][] =>
+export const wordRuns = <T extends Pick<Token, 'text'>>(tokens: readonly T[]): T[][] =>
   tokens.flatMap((token, index) => {
     if (token.text.length > 1) return [[token]]
     return isHan(token) && isHan(tokens[index + 1]) ? [tokens.slice(index, index + 2)] : []
@@ -53,9 +53,11 @@ export const hasFigure = (text: string): boolean =>
   splitTokens(text).some((token) => isFigure({ text: token }))
 
 /** How distinctive a run of tokens is: a figure counts double. */
-export const weightOf = (tokens: readonly Token[]): number => tokens.length + tokens.filter(isFigure).length
+export const tokenWeight = (tokens: readonly Token[]): number =>
+  tokens.length + tokens.filter(isFigure).length
 
-export const print = (tokens: readonly Token[]): string => tokens.map(({ text }) => text || '\n').join('')
+export const textOfTokens = (tokens: readonly Token[]): string =>
+  tokens.map(({ text }) => text || '\n').join('')
 
 export const sameText = (a: Token, b: Token): boolean => a.text === b.text
 
@@ -63,8 +65,8 @@ export const marksPerUnit = (runs: readonly Run[]): string[] =>
   runs.flatMap(({ text, marks }) => Array<string>(text.length).fill(marks))
 
 /** A line with only its break; `tokenize` adds the text of those that somebody changed. */
-export function createLine(node: Node, key: string, index: number): Line {
-  const line: Line = { node, key, index, tokens: [] }
+export function createLine(node: Node, key: string, index: number): TokenLine {
+  const line: TokenLine = { node, key, index, tokens: [] }
   line.tokens.push({ text: '', marks: [], items: [], line, base: null, doubtful: false })
   return line
 }
@@ -72,7 +74,7 @@ export function createLine(node: Node, key: string, index: number): Line {
 /** The versions of a merge share their unchanged nodes. */
 export const splitNode = memoizeWeak((node: Node): readonly string[] => splitTokens(ownText(node)))
 
-export function tokenize(line: Line): void {
+export function tokenize(line: TokenLine): void {
   const marks = marksPerUnit(line.node.runs)
   let from = 0
   for (const text of splitNode(line.node)) {
@@ -84,10 +86,10 @@ export function tokenize(line: Line): void {
 }
 
 /** The base line that a side's line is, if any. */
-export const baseLineOf = (line: Line): Line | undefined => line.tokens[0]?.base?.line
+export const baseLineOf = (line: TokenLine): TokenLine | undefined => line.tokens[0]?.base?.line
 
 /** Several times faster than `flatMap`. */
-export function tokensOf(lines: readonly Line[]): Token[] {
+export function tokensOf(lines: readonly TokenLine[]): Token[] {
   const all: Token[] = []
   for (const { tokens } of lines) pushAll(all, tokens)
   return all

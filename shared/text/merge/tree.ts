@@ -28,7 +28,7 @@ const readAttrs = (element: Y.XmlElement): Attrs =>
   )
 
 /** Appends a text's runs and item ids. Walks Yjs's item list, because `toDelta` hides the ids. */
-export function readText(text: Y.XmlText, runs: Run[] = [], items: number[] = []): Run[] {
+export function readRuns(text: Y.XmlText, runs: Run[] = [], items: number[] = []): Run[] {
   const active: Record<string, unknown> = {}
   let marks = ''
   for (let item = firstItem(text); item !== null; item = item.right) {
@@ -54,7 +54,7 @@ export function readElement(element: Y.XmlElement, depth = 1): Node {
   const text: number[] = []
   const children: Node[] = []
   for (const child of element.toArray()) {
-    if (child instanceof Y.XmlText) readText(child, runs, text)
+    if (child instanceof Y.XmlText) readRuns(child, runs, text)
     else if (!(child instanceof Y.XmlElement)) continue
     else if (child.nodeName === NODES.hardBreak) {
       appendRun(runs, '\n', HARD_BREAK)

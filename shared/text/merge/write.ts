@@ -19,7 +19,7 @@ import {
 } from './node.ts'
 import { byIdentity } from './pair.ts'
 import { marksPerUnit } from './tokens.ts'
-import { readElement, storedFront, readText, type Tree } from './tree.ts'
+import { readElement, storedFront, readRuns, type Tree } from './tree.ts'
 
 const TEXT = '#text'
 const MAX_EDIT_LENGTH = 1000
@@ -54,7 +54,7 @@ function build(node: Node): Y.XmlElement | Y.XmlText {
 }
 
 function writeMarks(text: Y.XmlText, wanted: readonly Run[]): void {
-  const runs = readText(text)
+  const runs = readRuns(text)
   if (sameRuns(runs, wanted)) return
   const [before, after] = [marksPerUnit(runs), marksPerUnit(wanted)]
   for (let from = 0, to = 1; to <= after.length; to++) {
@@ -95,7 +95,7 @@ function writeChildren(parent: Y.XmlFragment, wanted: readonly Node[]): void {
   const current = children.map((child) =>
     child instanceof Y.XmlElement
       ? readElement(child)
-      : textNode(child instanceof Y.XmlText ? readText(child) : []),
+      : textNode(child instanceof Y.XmlText ? readRuns(child) : []),
   )
   const pairs = pairBy(current, wanted, [
     byIdentity,

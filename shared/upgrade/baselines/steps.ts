@@ -3,7 +3,7 @@ import { BudgetTotal } from '#shared/reading/budget/schema.ts'
 import { Baseline, READING } from '#shared/record/progress/baseline.ts'
 import { Key } from '#shared/record/progress/events.ts'
 import { WHOLE_VALUES } from '../readings.ts'
-import { type Step, upgrade } from '../step.ts'
+import { type UpgradeStep, upgrade } from '../step.ts'
 
 /** The budgets that 0.7 to 0.9 let the chair choose, in the place of the baseline's fields of the same names. */
 const Reread = z.object({
@@ -18,7 +18,7 @@ export const OldBaseline = Baseline.extend({ reread: Reread.optional() })
 export type OldBaseline = z.infer<typeof OldBaseline>
 
 /** What a baseline's `reading` implied becomes a field of its own. */
-export const BASELINE_UPGRADES: readonly Step<Baseline>[] = [
+export const BASELINE_UPGRADES: readonly UpgradeStep<Baseline>[] = [
   {
     name: 'a row for each time that an item was due',
     writtenUpTo: '0.2',

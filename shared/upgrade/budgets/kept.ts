@@ -1,6 +1,6 @@
 /** A year's tables and files show the budgets that it keeps from its release, with today's reading as a note. */
 import { type Amount, ceilingOf, type Goal, type MonthlyItem, type Plan } from '#shared/plan/plan.ts'
-import { type Entry, totalBudget } from '#shared/reading/budget/total.ts'
+import { type BudgetEntry, totalBudget } from '#shared/reading/budget/total.ts'
 import { currencyKey } from '#shared/reading/reader/values.ts'
 import { isReleased } from './reread.ts'
 
@@ -26,7 +26,7 @@ const isSame = (one: Amount | null, other: Amount | null): boolean =>
 /** `plan` has the budgets that the words of `frozen` give. */
 export function withKept(plan: Plan, frozen: Plan, kept: KeptBudgets): CostedPlan {
   const { costs, leftOut } = totalBudget(plan)
-  const keep = <T extends Entry>(entry: T, cost: Amount | null): T => {
+  const keep = <T extends BudgetEntry>(entry: T, cost: Amount | null): T => {
     const current = costs.get(entry) ?? null
     return !isReleased(entry) || isSame(cost, current)
       ? entry

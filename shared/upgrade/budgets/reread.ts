@@ -1,13 +1,13 @@
 /** Releases up to 0.5 froze the first number of a budget: 100 for 100元×40人. The adopted words are what counts. */
 import { fieldsIn, isFieldLine } from '#shared/plan/fields/fields.ts'
 import { type Amount, ceilingOf, type MonthlyItem, type Plan } from '#shared/plan/plan.ts'
-import { columnOf, moneyIn, parseMoney, sumsIn } from '#shared/reading/reader/values.ts'
+import { columnRoleOf, moneyIn, parseMoney, sumsInProse } from '#shared/reading/reader/values.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
-import { textOf } from '#shared/reading/render/walk.ts'
-import type { Entry } from '#shared/reading/budget/total.ts'
+import { renderedText } from '#shared/reading/render/walk.ts'
+import type { BudgetEntry } from '#shared/reading/budget/total.ts'
 
 /** Whether an entry was frozen by 0.5 or earlier. */
-export const isReleased = ({ title }: Entry): boolean => title === undefined
+export const isReleased = ({ title }: BudgetEntry): boolean => title === undefined
 
 const labelledIn = (text: string): string[] =>
   fieldsIn(text).flatMap(({ name, from, to }) => (name === 'budget' ? text.slice(from, to) : []))
@@ -18,20 +18,22 @@ function budgetsByBlock({ blocks }: RenderedDocument): Map<string | null, string
   let above: string[] = []
   for (const block of blocks) {
     if ('runs' in block) {
-      const text = textOf([block])
+      const text = renderedText([block])
       if (!isFieldLine(text)) budgets.set(block.id, (above = []))
       const cells = text.split(/[\t|｜]/u).map((cell) => cell.trim())
-      above.push(...(cells.length > 1 ? cells.filter((cell) => sumsIn(cell).length > 0) : labelledIn(text)))
+      above.push(
+        ...(cells.length > 1 ? cells.filter((cell) => sumsInProse(cell).length > 0) : labelledIn(text)),
+      )
     }
     if (block.type !== 'table') continue
     const header = block.rows.find((row) => row.length > 1) ?? []
     const columns = new Set(
       header.flatMap((cell) =>
-        columnOf(textOf(cell.blocks).replace(/[万萬千]元/u, '')) === 'amount' ? cell.column : [],
+        columnRoleOf(renderedText(cell.blocks).replace(/[万萬千]元/u, '')) === 'amount' ? cell.column : [],
       ),
     )
     for (const row of block.rows) {
-      const words = row.flatMap((cell) => (columns.has(cell.column) && textOf(cell.blocks)) || [])
+      const words = row.flatMap((cell) => (columns.has(cell.column) && renderedText(cell.blocks)) || [])
       for (const { id } of row) budgets.set(id, words)
     }
   }
@@ -41,13 +43,13 @@ function budgetsByBlock({ blocks }: RenderedDocument): Map<string | null, string
 /** Its unit was its column's, and there is nothing else in it to misread. */
 const BARE_FIGURE = /^(?:[约約]|不超[过過])?[\d\s.,，\-—–~～至]+k?$/u
 
-function reread<T extends Entry>(entry: T, written: string | undefined): T {
+function reread<T extends BudgetEntry>(entry: T, written: string | undefined): T {
   const { amount: frozen, quote } = entry
   // They also took a sum beside a frequency for a rate.
   const frequency = 'task' in entry ? entry.recurrence?.text : undefined
   const wasRate = quote
     .split(/[，。；;（(]/u)
-    .some((one) => frequency && one.includes(frequency) && sumsIn(one).length > 0)
+    .some((one) => frequency && one.includes(frequency) && sumsInProse(one).length > 0)
   const withBudget = (budget: string, amount: Amount | null): T => ({
     ...entry,
     amount,
@@ -80,7 +82,7 @@ export function withCurrentBudgets({ plan, document }: { plan: Plan; document: R
   if (!entries.some(isReleased)) return plan
   const budgets = budgetsByBlock(document)
   const byBlock = Map.groupBy(entries, ({ block }) => block)
-  const current = <T extends Entry>(entry: T): T => {
+  const current = <T extends BudgetEntry>(entry: T): T => {
     if (entry.fixed.includes('amount')) return entry
     const [written, second] = (budgets.get(entry.block) ?? []).filter(
       (one) => !one.includes('task' in entry ? entry.task : entry.quote),
@@ -99,7 +101,7 @@ export function withCurrentBudgets({ plan, document }: { plan: Plan; document: R
 }
 
 /** Such an entry has a field's words only in its tail, which its title leaves out. These are the ones that `said` lacks. */
-export function unsaidFields(entry: Entry, said: string): string[] {
+export function unsaidFields(entry: BudgetEntry, said: string): string[] {
   if (!isReleased(entry)) return []
   const text = 'task' in entry ? entry.task : entry.quote
   return fieldsIn(text)

@@ -1,7 +1,7 @@
 /** A plan that 0.6 or earlier froze has no `budget`, so its text is searched for the total, as those releases did. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { Amount, Plan, Section } from '#shared/plan/plan.ts'
-import { type BudgetLine, statedTotal } from '#shared/reading/reader/sums.ts'
+import { type BudgetTextLine, statedTotal } from '#shared/reading/reader/sums.ts'
 
 type Searched = Pick<Block, 'id' | 'kind' | 'text'> & { cell?: { table: number; row: number } }
 
@@ -10,7 +10,7 @@ const isSameRow = (a: Searched | undefined, { cell }: Searched): boolean =>
 
 export function statedInText({ sections, period }: Plan, blocks: readonly Searched[]): Amount | null {
   const opened = new Map(sections.map((one) => [one.block, one]))
-  const lines: BudgetLine[] = []
+  const lines: BudgetTextLine[] = []
   let section: Section | undefined
   for (const [at, block] of blocks.entries()) {
     const { id, kind, text } = block

@@ -1,6 +1,6 @@
 import type { Plan } from '#shared/plan/plan.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
-import type { Step } from '../step.ts'
+import type { UpgradeStep } from '../step.ts'
 import { type CostedPlan, type KeptBudgets, withKept } from './kept.ts'
 import { withCurrentBudgets } from './reread.ts'
 
@@ -12,7 +12,7 @@ export type Costing = {
 }
 
 /** The budgets of an adopted plan's table and files. */
-export const BUDGET_UPGRADES: readonly Step<Costing>[] = [
+export const BUDGET_UPGRADES: readonly UpgradeStep<Costing>[] = [
   {
     name: 'budgets are read from the frozen words',
     writtenUpTo: '0.5',

@@ -1,10 +1,10 @@
-import type { PlanEventBody } from '#shared/record/subjects.ts'
+import type { SubjectEventBody } from '#shared/record/subjects.ts'
 import { withoutVerdicts } from './conflicts.ts'
 import { HELD_REPEATS } from '../readings.ts'
-import type { Step } from '../step.ts'
+import type { UpgradeStep } from '../step.ts'
 
 /** The defaults of old events. They apply to the parsed body, so the hashed one stays as it is. */
-export const EVENT_UPGRADES: readonly Step<PlanEventBody>[] = [
+export const EVENT_UPGRADES: readonly UpgradeStep<SubjectEventBody>[] = [
   {
     name: 'a closed year adds up work that was reported twice',
     writtenUpTo: '0.9',

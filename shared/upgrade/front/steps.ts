@@ -1,5 +1,5 @@
 import { frontEntryOf } from '#shared/text/decisionKeys.ts'
-import type { Step } from '../step.ts'
+import type { UpgradeStep } from '../step.ts'
 import { decisionsFromVerdicts, VERDICT_PREFIX } from './verdictKeys.ts'
 
 type Values = Readonly<Record<string, unknown>>
@@ -17,6 +17,6 @@ function withoutVerdicts(values: Values): Values {
 }
 
 /** For the values of a draft's `front` map. */
-export const FRONT_UPGRADES: readonly Step<Values>[] = [
+export const FRONT_UPGRADES: readonly UpgradeStep<Values>[] = [
   { name: 'verdicts become typed decisions', writtenUpTo: '0.9', up: withoutVerdicts },
 ]

@@ -6,17 +6,17 @@ import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { type Decision, type DecisionAbout, SUM_ROLES } from '#shared/plan/decisions/decision.ts'
 import { decisionOn, type Decisions, decisionsOf, filterDecisions } from '#shared/plan/decisions/decisions.ts'
 import {
-  type Quoted,
+  type QuotedPart,
   readingDecision,
   rowDecision,
   sumDecision,
   valueDecision,
 } from '#shared/plan/decisions/parts.ts'
 import { FIELD_NAMES } from '#shared/plan/fields/fields.ts'
-import { digestOf } from '#shared/plan/lib/hash.ts'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import type { Goal, MonthlyItem, Sum } from '#shared/plan/plan.ts'
-import type { Step } from '../step.ts'
-import { formerWordsOf, startsWithSeason } from './formerRows.ts'
+import type { UpgradeStep } from '../step.ts'
+import { formerWordsOf, startedWithSeason } from './formerRows.ts'
 
 type Entry = Goal | MonthlyItem
 
@@ -33,7 +33,7 @@ export type FoundWords = {
 }
 
 type Verdict = DecisionAbout<'words'>
-type VerdictOn = (words: Quoted, meaning?: string) => Verdict | undefined
+type VerdictOn = (words: QuotedPart, meaning?: string) => Verdict | undefined
 
 const YEARS = /(?:19|20)\d\d|[\d〇○零一二三四五六七八九]{2,4}(?=[学學]?年)/gu
 
@@ -41,14 +41,14 @@ const YEARS = /(?:19|20)\d\d|[\d〇○零一二三四五六七八九]{2,4}(?=[�
 function placing(
   rule: (block: FoundWords['blocks'][number], verdictOn: VerdictOn) => Decision[],
   { keepsVerdicts = false } = {},
-): Step<FoundWords>['up'] {
+): UpgradeStep<FoundWords>['up'] {
   return (found) => {
     const { decisions, blocks } = found
     const used = new Set<Decision | undefined>()
     const verdictOn: VerdictOn = ({ block, quote, metric = '-' }, meaning) => {
       const words = [metric, ...(meaning ? [meaning] : []), quote].join(' ')
       const verdict = decisionOn(
-        { about: 'words', block, part: digestOf(words.replace(YEARS, '')) },
+        { about: 'words', block, part: shortHashOf(words.replace(YEARS, '')) },
         decisions,
       )
       if (!keepsVerdicts) used.add(verdict)
@@ -91,7 +91,7 @@ const placeFormerRows = placing(
     // Only 0.8 listed the twin of a season's item.
     const kept = twins.filter(
       ({ goal, item }) =>
-        startsWithSeason(item.quote) &&
+        startedWithSeason(item.quote) &&
         dropped.includes(item) &&
         wasRejectable(item) &&
         !dropped.includes(goal) &&
@@ -119,7 +119,7 @@ const placeTwins = placing(
           sum.start < end &&
           verdictsOnSum(sum, verdictOn).some((one) => one?.isRight),
       )
-      const isLeft = isWrong(verdictOn(item)) && wasRejectable(item) && !startsWithSeason(item.quote)
+      const isLeft = isWrong(verdictOn(item)) && wasRejectable(item) && !startedWithSeason(item.quote)
       const isRejected = isWrong(verdictOn(goal)) || isWrong(verdictOn(goal, 'dropped'))
       return isLeft && !hasDecidedSum && !isRejected ? rowDecision(goal, 'kept') : []
     }),
@@ -152,7 +152,7 @@ const placeMonths = placing(({ entries }, verdictOn) =>
   }),
 )
 
-export const VERDICT_UPGRADES: readonly Step<FoundWords>[] = [
+export const VERDICT_UPGRADES: readonly UpgradeStep<FoundWords>[] = [
   { name: 'rejections of rows that were divided differently', writtenUpTo: '0.8', up: placeFormerRows },
   { name: 'a twin outlives its rejected item', writtenUpTo: '0.8', up: placeTwins },
   { name: 'confirmed months', writtenUpTo: '0.8', up: placeMonths },

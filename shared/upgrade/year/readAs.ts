@@ -1,5 +1,5 @@
 import { fieldsIn, withoutLabelled } from '#shared/plan/fields/fields.ts'
-import { baselineFrom, nameRows, type Versions } from '#shared/plugins/year/progress/baseline/build.ts'
+import { baselineFrom, nameRows, type AdoptedVersions } from '#shared/plugins/year/progress/baseline/build.ts'
 import type { Baseline, TrackedItem } from '#shared/record/progress/baseline.ts'
 import { UNLABELLED_NAMES, WHOLE_NAMES } from '../readings.ts'
 import { upgrade } from '../step.ts'
@@ -17,7 +17,7 @@ function releasedTitle(task: string): string {
 }
 
 /** The baseline that a reading gave these versions. See `baselineFrom` for `stored`. */
-export function readAs(reading: number, versions: Versions, stored: Baseline | null = null): Baseline {
+export function readAs(reading: number, versions: AdoptedVersions, stored: Baseline | null = null): Baseline {
   const untitled = ({ task, source }: TrackedItem): string =>
     source === 'block' && reading >= UNLABELLED_NAMES ? releasedTitle(task) : task
   const baseline = baselineFrom(versions, stored, {

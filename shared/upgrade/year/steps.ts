@@ -1,31 +1,31 @@
 /** Builds the baselines that releases up to 0.9 did not store, or stored in another form. The server then stores them. */
-import type { Versions } from '#shared/plugins/year/progress/baseline/build.ts'
+import type { AdoptedVersions } from '#shared/plugins/year/progress/baseline/build.ts'
 import { closeBaseline } from '#shared/plugins/year/progress/closing.ts'
 import { type Baseline, READING } from '#shared/record/progress/baseline.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { BASELINE_UPGRADES, OldBaseline } from '../baselines/steps.ts'
 import { KEPT_BUDGETS, UNRECORDED, WHOLE_VALUES } from '../readings.ts'
-import { type Step, upgrade } from '../step.ts'
+import { type UpgradeStep, upgrade } from '../step.ts'
 import { asFirstReading, type ClosingSummary, wasClosedBySecondRelease } from './closedBy.ts'
 import { asChosen, withKeptBudgets, withReread } from './keptBudgets.ts'
 import { readAs } from './readAs.ts'
 import { isOld } from './versions/steps.ts'
 
 /** `budgetEvents` are the bodies of the year's `budget-set` events, as they are stored. */
-export type Adopted = { versions: Versions; budgetEvents: readonly unknown[] }
+export type Adopted = { versions: AdoptedVersions; budgetEvents: readonly unknown[] }
 
 type Closing = { state: PlanState; summary: ClosingSummary | null }
 
-export type Year = Adopted & { baseline: OldBaseline; closing?: Closing }
+export type StoredYear = Adopted & { baseline: OldBaseline; closing?: Closing }
 
 const ofBaseline =
-  (convert: (year: Year) => OldBaseline) =>
-  (year: Year): Year => {
+  (convert: (year: StoredYear) => OldBaseline) =>
+  (year: StoredYear): StoredYear => {
     const baseline = convert(year)
     return baseline === year.baseline ? year : { ...year, baseline }
   }
 
-export const YEAR_UPGRADES: readonly Step<Year>[] = [
+export const YEAR_UPGRADES: readonly UpgradeStep<StoredYear>[] = [
   {
     name: 'a year that 0.2 closed has its rows',
     writtenUpTo: '0.2',
@@ -63,7 +63,8 @@ export const YEAR_UPGRADES: readonly Step<Year>[] = [
   },
 ]
 
-const convert = (year: Year): Baseline => upgrade(BASELINE_UPGRADES, upgrade(YEAR_UPGRADES, year).baseline)
+const convert = (year: StoredYear): Baseline =>
+  upgrade(BASELINE_UPGRADES, upgrade(YEAR_UPGRADES, year).baseline)
 
 /** The baseline of the last version. `previous` is that of the one before it. For a year of today, no step applies. */
 export function openBaseline(adopted: Adopted, previous: Baseline | null): Baseline {
@@ -74,7 +75,7 @@ export function openBaseline(adopted: Adopted, previous: Baseline | null): Basel
 }
 
 /** `stored` is what the closing stored. Releases 0.2 and 0.3 stored nothing, and a recovery from devices lacks it. */
-export const closedYear = (adopted: Adopted, closing: Closing, stored: unknown): Year => ({
+export const closedYear = (adopted: Adopted, closing: Closing, stored: unknown): StoredYear => ({
   ...adopted,
   closing,
   baseline: stored

@@ -22,8 +22,8 @@ export const Claim = z.enum(['voter', 'member', 'roster', 'none'])
 export type Claim = z.infer<typeof Claim>
 
 /** What a newcomer can become. A guest gets only the plan that they asked for. */
-export const Standing = z.enum(['guest', 'reader', 'delegate', 'member'])
-export type Standing = z.infer<typeof Standing>
+export const NewcomerStanding = z.enum(['guest', 'reader', 'delegate', 'member'])
+export type NewcomerStanding = z.infer<typeof NewcomerStanding>
 
 export const JoinRequestRow = z.object({
   id: z.string(),
@@ -41,7 +41,7 @@ export const JoinRequestRow = z.object({
   /** The role of the member as whom the device would be signed in; null for a newcomer. */
   signsInAs: Role.nullable(),
   /** What a newcomer can become, the default first. Empty for a member's new device. */
-  standings: z.array(Standing),
+  standings: z.array(NewcomerStanding),
 })
 export type JoinRequestRow = z.infer<typeof JoinRequestRow>
 
@@ -50,7 +50,7 @@ export const RequestDecision = z
     z.object({ approve: z.literal(false) }),
     JoinRequestRow.pick({ claim: true, signsInAs: true }).extend({
       approve: z.literal(true),
-      standing: Standing.optional(),
+      standing: NewcomerStanding.optional(),
     }),
   ])
   .describe('An approval repeats the row’s `claim` and `signsInAs`, and gets 409 if they have changed.')

@@ -1,7 +1,7 @@
 /** The routes by which programs change a plan and follow it. The client imports none of this. */
 import { z } from 'zod'
 import { BlockId, EventId } from '#shared/plan/ids.ts'
-import { Refusal } from '#shared/plan/validation/refusals.ts'
+import { RefusalBody } from '#shared/plan/validation/refusals.ts'
 import { mayComment } from '#shared/record/permissions.ts'
 import { CommentFields, CommentText } from '#shared/record/threads.ts'
 import { Anchor } from '#shared/text/anchorSchema.ts'
@@ -52,14 +52,14 @@ const Clash = z.object({
   wanted: z.string().describe('The version of the operations.'),
 })
 
-export const WrongOperations = Refusal.extend({
+export const WrongOperations = RefusalBody.extend({
   faults: z
     .array(z.object({ index: z.number(), reason: z.string() }))
     .optional()
     .describe('The operations that do not fit the text, from 0. `invalid` names the first.'),
 })
 
-export const Clashed = Refusal.extend({
+export const Clashed = RefusalBody.extend({
   clashes: z
     .array(Clash)
     .optional()

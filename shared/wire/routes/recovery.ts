@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { UserId } from '#shared/plan/ids.ts'
-import { Loss } from '#shared/record/recovered.ts'
+import { RecoveryLoss } from '#shared/record/recovered.ts'
 import { Me } from '../api.ts'
 import { PlanParams } from '../fields.ts'
 import { BINARY, type RouteGroup } from '../route.ts'
@@ -19,7 +19,10 @@ export const RecoveryProblem = z.enum(['not-recovery', 'newer', 'damaged', 'too-
 export type RecoveryProblem = z.infer<typeof RecoveryProblem>
 
 /** `files` names the recovery files that disagree. */
-export const TitledLoss = Loss.extend({ title: z.string().nullable(), files: z.array(z.string()).optional() })
+export const TitledLoss = RecoveryLoss.extend({
+  title: z.string().nullable(),
+  files: z.array(z.string()).optional(),
+})
 export type TitledLoss = z.infer<typeof TitledLoss>
 
 export const RecoveryReport = z.object({

@@ -7,7 +7,7 @@ import {
   DeletionQuery,
   KeepVersionBody,
   TraceBody,
-  Version,
+  SavedVersion,
   VersionRow,
 } from '../history.ts'
 import type { RouteGroup } from '../route.ts'
@@ -29,7 +29,7 @@ export const versionApi = {
     auth: 'session-or-token',
     role: maySeeHistory,
     params: PlanParams.extend({ seq: z.coerce.number().int().min(1) }),
-    response: Version,
+    response: SavedVersion,
   },
   deletions: {
     // POST keeps the query out of proxies' access logs.

@@ -8,13 +8,13 @@ import type { ReadText } from './workingCopy.ts'
 
 export type AnyRow = TaskRow | CostRow
 
-export function rowsOf({ plan, blocks }: ReadText): AnyRow[] {
+export function taskAndCostRows({ plan, blocks }: ReadText): AnyRow[] {
   const table = taskTableOf(plan, withoutStruck(blocks))
   return [...table.rows, ...costRows(table)]
 }
 
 /** A field as its cell shows it. */
-export function valueOf(row: AnyRow, field: FieldName): string {
+export function shownValue(row: AnyRow, field: FieldName): string {
   if (field === 'status')
     return row.kind !== 'cost' && 'pending' in row.entry && row.entry.pending ? 'TBC' : ''
   return row.cells[field === 'due' ? 'time' : field]

@@ -21,19 +21,19 @@ import { applyStep, type Step, type Text } from './change.ts'
 import { excerptAround } from './excerpt.ts'
 import { spanAfter } from '../fields/blockText.ts'
 import { type Entry, entryIn, entryOfSource } from '../fields/entry.ts'
-import type { EntryRef, Passage } from '../operations.ts'
+import type { EntryRef, BlockSpan } from '../operations.ts'
 
 export type ReadText = Text & PlanReading & Pick<Entry, 'isWordsOnly'>
 
 /** A goal or an item as it was read after `since` steps. `index` counts rejected entries too, as an `Entry`'s does. */
-export type Found = { reading: Reading; index: number; since: number }
+export type FoundEntry = { reading: Reading; index: number; since: number }
 
 /** A decision about an entry. It is made for the words that the entry has after the last step. */
-export type Answer = { about: Found; decisionFor: (reading: Reading) => Decision }
+export type PendingDecision = { about: FoundEntry; decisionFor: (reading: Reading) => Decision }
 
 /** What a sum of money is to be after the last step. Its `words` are those after `since` steps. */
 export type ExpectedSum = {
-  words: Passage
+  words: BlockSpan
   since: number
   /** `unclaimed` is left out unless an entry has it, and `uncounted` if it would be a cost. Null withdraws a decision. */
   role: 'cost' | 'entry' | 'stated' | 'subtotal' | 'leftOut' | 'unclaimed' | 'uncounted' | null
@@ -45,7 +45,7 @@ export type ExpectedSum = {
   model?: Sum
 }
 
-function passageAfter(passage: Passage, step: Step): Passage {
+function passageAfter(passage: BlockSpan, step: Step): BlockSpan {
   const { block, start, end } = passage
   if (step.type === 'edit' && step.block === block) return { block, ...spanAfter(passage, step) }
   if (step.type !== 'copy') return passage
@@ -65,7 +65,7 @@ const indexesById = memoizeWeak(
   ({ blocks }: Text) => new Map(blocks.map(({ id }, at) => [id, at] as const).reverse()),
 )
 
-function foundIn({ sourceOf }: PlanReading, block: BlockId, since: number): Found[] {
+function foundIn({ sourceOf }: PlanReading, block: BlockId, since: number): FoundEntry[] {
   const { goals = [], monthly = [] } = sourceOf(block)?.reading ?? {}
   return [goals, monthly].flatMap((readings) => readings.map((reading, index) => ({ reading, index, since })))
 }
@@ -76,7 +76,7 @@ export class WorkingCopy {
   readonly newId: () => BlockId
   readonly steps: Step[] = []
   blocks: readonly Block[]
-  readonly answers: Answer[] = []
+  readonly answers: PendingDecision[] = []
   readonly expectedSums: ExpectedSum[] = []
   /** The owners that an entry had, and no longer has. */
   readonly formerOwners: string[] = []
@@ -118,11 +118,11 @@ export class WorkingCopy {
   }
 
   /** The author's decision about a sum of the caller's text. */
-  decideSum(words: Passage, role: ExpectedSum['role']): void {
+  decideSum(words: BlockSpan, role: ExpectedSum['role']): void {
     this.expectSum({ words, since: 0, role, isDecision: true })
   }
 
-  decideRow(about: Found, is: 'dropped' | 'kept'): void {
+  decideRow(about: FoundEntry, is: 'dropped' | 'kept'): void {
     this.answers.push({ about, decisionFor: (now) => rowDecision(now, is) })
   }
 
@@ -164,23 +164,23 @@ export class WorkingCopy {
   }
 
   /** A block's goals and items now, rejected ones included. */
-  entriesIn(block: BlockId): Found[] {
+  entriesIn(block: BlockId): FoundEntry[] {
     return foundIn(this.read(), block, this.steps.length)
   }
 
   /** The same in the caller's text. */
-  firstEntriesIn(block: BlockId): Found[] {
+  firstEntriesIn(block: BlockId): FoundEntry[] {
     return foundIn(this.first, block, 0)
   }
 
-  passageNow(passage: Passage, since = 0): Passage {
+  passageNow(passage: BlockSpan, since = 0): BlockSpan {
     let now = passage
     for (let at = since, step = this.steps[at]; step; step = this.steps[++at]) now = passageAfter(now, step)
     return now
   }
 
   /** What an entry has become through the later steps; undefined if it is gone. */
-  follow({ reading, index, since }: Found): Found | undefined {
+  follow({ reading, index, since }: FoundEntry): FoundEntry | undefined {
     const { block, start, quote } = reading
     // Another entry may be added before this one's full stop.
     const words = this.passageNow({ block, start, end: start + endOfWords(quote) }, since)
@@ -191,7 +191,7 @@ export class WorkingCopy {
   }
 
   /** The words of an entry that was found in the text as it is now. */
-  entryOf({ reading, index }: Found): Entry | null {
+  entryOf({ reading, index }: FoundEntry): Entry | null {
     return this.entryNow(reading.block, kindOf(reading), index)
   }
 
@@ -241,6 +241,6 @@ export class WorkingCopy {
 }
 
 export const foundAt = (
-  all: readonly Found[],
+  all: readonly FoundEntry[],
   { kind, index }: { kind: EntryKind; index: number },
-): Found | undefined => all.find((one) => kindOf(one.reading) === kind && one.index === index)
+): FoundEntry | undefined => all.find((one) => kindOf(one.reading) === kind && one.index === index)

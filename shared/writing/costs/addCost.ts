@@ -3,14 +3,22 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { paragraphNumber, renumbered } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { markerLength } from '#shared/reading/reader/entries.ts'
-import { cellsOf } from '#shared/reading/reader/sums.ts'
+import { sumCellsOf } from '#shared/reading/reader/sums.ts'
 import { endOfItem } from '../change/blockLists.ts'
 import { renumberLists } from '../entries/listNumbers.ts'
-import type { AddEntry, Passage, Refusal } from '../operations.ts'
+import type { AddEntry, BlockSpan, OperationRefusal } from '../operations.ts'
 import { insertRow } from '../schedule/tableRows.ts'
 import type { WorkingCopy } from '../change/workingCopy.ts'
 import { addToBudgetSection, addToEmptyTable } from './budgetSection.ts'
-import { amountWords, asTitle, colonFor, fillsLine, replacing, titleOf, wordsOfCost } from './costWords.ts'
+import {
+  amountWords,
+  asTitle,
+  colonFor,
+  fillsLine,
+  replacing,
+  costTitleSpan,
+  wordsOfCost,
+} from './costWords.ts'
 import { hasOtherFields } from './editCost.ts'
 import { type PlacedSum, sumsOfPlan, sumsOfBlock } from './sums.ts'
 
@@ -24,7 +32,7 @@ function modelFor(copy: WorkingCopy, near: BlockId | undefined): PlacedSum | und
 }
 
 /** Where a block's text has an amount last. */
-const amountIn = ({ id, text }: Pick<Block, 'id' | 'text'>, amount: string): Passage => {
+const amountIn = ({ id, text }: Pick<Block, 'id' | 'text'>, amount: string): BlockSpan => {
   const start = text.lastIndexOf(amount)
   return { block: id, start, end: start + amount.length }
 }
@@ -34,8 +42,8 @@ function addRow(
   model: PlacedSum,
   above: Block,
   { id, title, amount }: Cost,
-): Passage | null {
-  const [titleColumn, amountColumn] = [titleOf(model)?.block, model.sum.block].map(
+): BlockSpan | null {
+  const [titleColumn, amountColumn] = [costTitleSpan(model)?.block, model.sum.block].map(
     (block) => model.line.blocks.find((one) => one.id === block)?.cell?.column,
   )
   if (above.cell === undefined || titleColumn === undefined) return null
@@ -48,9 +56,9 @@ function addRow(
 
 /** A line like the model's, without its number: a row of plain text keeps its columns. */
 function lineLike(model: PlacedSum, { title, amount }: Cost): string {
-  const [[block], own, { words }] = [model.line.blocks, titleOf(model), model]
+  const [[block], own, { words }] = [model.line.blocks, costTitleSpan(model), model]
   if (block && model.line.isRow) {
-    const cells = cellsOf(block).map(({ start }) =>
+    const cells = sumCellsOf(block).map(({ start }) =>
       start === own?.start ? title : start === words.start ? amount : '',
     )
     return cells.join(/ ?[|｜] ?|\t/u.exec(block.text)?.[0])
@@ -61,7 +69,7 @@ function lineLike(model: PlacedSum, { title, amount }: Cost): string {
   return title + (isPlain ? between : colonFor(title)) + amount + end
 }
 
-function addLine(copy: WorkingCopy, model: PlacedSum, above: Block, cost: Cost): Passage {
+function addLine(copy: WorkingCopy, model: PlacedSum, above: Block, cost: Cost): BlockSpan {
   const { id } = cost
   const number = paragraphNumber(above.text)
   const marker = number ? renumbered(number, number.value + 1) : above.text.slice(0, markerLength(above.text))
@@ -78,14 +86,14 @@ function addLine(copy: WorkingCopy, model: PlacedSum, above: Block, cost: Cost):
 }
 
 /** 奖品300元，饮用水100元，合计400元: the cost joins the sentence after the words `last`. */
-function addClause(copy: WorkingCopy, { block, end }: Passage, { title, amount }: Cost): Passage {
+function addClause(copy: WorkingCopy, { block, end }: BlockSpan, { title, amount }: Cost): BlockSpan {
   const clause = /\p{Script=Han}/u.test(title) ? `，${title}${/\d$/u.test(title) ? '：' : ''}` : `, ${title} `
   copy.apply(replacing({ block, start: end, end }, clause + amount))
   return { block, start: end + clause.length, end: end + clause.length + amount.length }
 }
 
 /** Returns where the amount stands. Null if the model's place takes no other cost. */
-function addLike(copy: WorkingCopy, model: PlacedSum, cost: Cost): Passage | null {
+function addLike(copy: WorkingCopy, model: PlacedSum, cost: Cost): BlockSpan | null {
   // Costs that are added together keep their order.
   const previous = copy.expectedSums.findLast((one) => one.model === model.sum)
   const last = previous
@@ -99,7 +107,7 @@ function addLike(copy: WorkingCopy, model: PlacedSum, cost: Cost): Passage | nul
   return above.kind === 'paragraph' || above.list ? addLine(copy, model, above, cost) : null
 }
 
-export function addCost(copy: WorkingCopy, { id, changes, near }: AddEntry): Refusal | null {
+export function addCost(copy: WorkingCopy, { id, changes, near }: AddEntry): OperationRefusal | null {
   const model = modelFor(copy, near)
   const title = asTitle(changes.what ?? '')
   const [like, plain] = [model?.sum, undefined].map(

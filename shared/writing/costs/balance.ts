@@ -16,7 +16,7 @@ import type { Step } from '../change/change.ts'
 import { deleteBlock } from '../entries/deleteEntry.ts'
 import { type ReadText, WorkingCopy } from '../change/workingCopy.ts'
 import { budgetRange, endOfBudget, removeEmptySection } from './budgetSection.ts'
-import { colonFor, fillsLine, replacing, titleOf } from './costWords.ts'
+import { colonFor, fillsLine, replacing, costTitleSpan } from './costWords.ts'
 import { isTotalOfLines, type PlacedSum, sumsOfPlan, sumsOfBlock } from './sums.ts'
 
 /** Whether a plan's line is wrong, or was deleted from beside the other. The author's text then stays as it is. */
@@ -54,7 +54,7 @@ export function balanceEdit(text: ReadText, line: Sum): ReturnType<typeof replac
   if (!kind || !amount || !own) return null
   const { title, quote } = wordsFor(text, kind, amount)
   if (title === line.title) return amount.value === signedValue(line) ? null : replacing(own.words, quote)
-  const label = titleOf(own)
+  const label = costTitleSpan(own)
   if (label === null || own.line.isRow || label.start > line.start) return null
   return replacing({ ...own.words, start: label.start }, title + colonFor(title) + quote)
 }

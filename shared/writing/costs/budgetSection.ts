@@ -2,14 +2,14 @@
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { balanceLines, shapeOf, sumsOf } from '#shared/reading/reader/sums.ts'
+import { balanceLines, sumShapeOf, sumsByCurrency } from '#shared/reading/reader/sums.ts'
 import { endsSchedule, sectionKind } from '#shared/reading/reader/lines.ts'
 import { isTotalRow, parseMoney } from '#shared/reading/reader/values.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
-import { endOf, endOfBody, sectionAround } from '../entries/addEntry.ts'
+import { endOf, bodyEndIndex, sectionAround } from '../entries/addEntry.ts'
 import { rewriteCell } from '../entries/editEntry.ts'
 import { serialColumn } from '../schedule/serials.ts'
-import { cellsOf, insertRow } from '../schedule/tableRows.ts'
+import { cellBlocksOfTable, insertRow } from '../schedule/tableRows.ts'
 import type { WorkingCopy } from '../change/workingCopy.ts'
 import { isTotalOfLines, sumsOfPlan } from './sums.ts'
 
@@ -17,11 +17,11 @@ const HEADINGS: Record<Plan['lang'], string> = { 'zh-Hans': '经费预算', 'zh-
 
 /** A section about income, or about another year, takes no costs. */
 const headsBudget = ({ level, text }: Block): boolean =>
-  Boolean(level) && sectionKind(text) === 'budget' && !['income', 'past'].includes(shapeOf(text))
+  Boolean(level) && sectionKind(text) === 'budget' && !['income', 'past'].includes(sumShapeOf(text))
 
 function addSection(copy: WorkingCopy): void {
   const closing = copy.first.plan.sections.find(({ level, kind }) => level === 1 && kind === 'closing')
-  const end = closing ? copy.indexOf(closing.block) : endOfBody(copy.blocks)
+  const end = closing ? copy.indexOf(closing.block) : bodyEndIndex(copy.blocks)
   const text = HEADINGS[copy.first.plan.lang]
   const heading: Block = {
     id: copy.newId(),
@@ -65,10 +65,13 @@ export function addToEmptyTable(
   amount: string,
 ): BlockId | null {
   const table = copy.blocks.slice(...budgetRange(copy)).find(({ cell }) => cell)?.cell?.table
-  const [header = [], ...rows] = Map.groupBy(cellsOf(copy.blocks, table), ({ cell }) => cell.row).values()
+  const [header = [], ...rows] = Map.groupBy(
+    cellBlocksOfTable(copy.blocks, table),
+    ({ cell }) => cell.row,
+  ).values()
   const amounts = header.findLast(({ text }) => NAMES_AMOUNT.test(text))
   const titles = header.find((one) => one !== amounts && one.cell.column !== serialColumn(header))
-  if (!amounts || !titles || header.some(({ text }) => shapeOf(text) === 'income')) return null
+  if (!amounts || !titles || header.some(({ text }) => sumShapeOf(text) === 'income')) return null
   const cellsIn = (row: readonly Block[]): (Block | undefined)[] =>
     [titles, amounts].map((one) => row.find(({ cell }) => cell?.column === one.cell.column))
   const total = rows.find((row) => row.some(({ text }) => isTotalRow(text)))
@@ -87,10 +90,10 @@ export function addToEmptyTable(
   // A bare 0 is no sum, so it would not follow its parts as other totals do.
   const [, zero] = cellsIn(total ?? [])
   if (zero && copy.first.blocks.some((one) => one.id === zero.id && /^0(?:\.0+)?$/u.test(one.text))) {
-    const column = cellsOf(copy.blocks, table).filter(
+    const column = cellBlocksOfTable(copy.blocks, table).filter(
       (one) => one.cell.column === amounts.cell.column && one.id !== zero.id,
     )
-    const [sum] = sumsOf(column.flatMap(({ text }) => parseMoney(text) ?? []))
+    const [sum] = sumsByCurrency(column.flatMap(({ text }) => parseMoney(text) ?? []))
     if (sum) rewriteCell(copy, zero.id, showAmount(sum, copy.first.plan.lang))
   }
   return figure?.id ?? id
@@ -120,6 +123,6 @@ export function addToBudgetSection(
 export function removeEmptySection(copy: WorkingCopy, at: number): void {
   const { blocks } = copy
   const [heading, next] = [blocks[at - 1], blocks[at]]
-  const isEmpty = at >= endOfBody(blocks) || (next?.level ?? Infinity) <= (heading?.level ?? 0)
+  const isEmpty = at >= bodyEndIndex(blocks) || (next?.level ?? Infinity) <= (heading?.level ?? 0)
   if (heading && headsBudget(heading) && isEmpty) copy.apply({ type: 'remove', block: heading.id })
 }

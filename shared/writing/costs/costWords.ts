@@ -5,12 +5,12 @@ import { times } from '#shared/plan/numbering/numerals.ts'
 import type { Amount, Sum } from '#shared/plan/plan.ts'
 import { markerLength, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
 import { currencyKey, parseMoney, withoutPadding } from '#shared/reading/reader/values.ts'
-import { cellsOf } from '#shared/reading/reader/sums.ts'
+import { sumCellsOf } from '#shared/reading/reader/sums.ts'
 import { clausesOf, sentencesIn } from '#shared/reading/reader/text.ts'
 import { printedBudget } from '#shared/reading/render/budgetWords.ts'
 import { PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
 import { writtenSpan } from '../entries/editEntry.ts'
-import type { Passage } from '../operations.ts'
+import type { BlockSpan } from '../operations.ts'
 import type { ReadText } from '../change/workingCopy.ts'
 import { type PlacedSum, sumsOfBlock } from './sums.ts'
 
@@ -64,11 +64,11 @@ const blockOf = ({ line, sum }: PlacedSum): Block | undefined =>
   line.blocks.find(({ id }) => id === sum.block)
 
 /** Where a cost's title stands. Null if it has none, or if that is not one stretch of words. */
-export function titleOf(cost: PlacedSum): Passage | null {
+export function costTitleSpan(cost: PlacedSum): BlockSpan | null {
   const { line, sum } = cost
   const block = blockOf(cost)
   if (sum.title === '' || block === undefined) return null
-  const cells = line.isRow ? line.blocks.flatMap(cellsOf) : []
+  const cells = line.isRow ? line.blocks.flatMap(sumCellsOf) : []
   const cell = cells.find(({ text }) => withoutPadding(text) === sum.title)
   if (cell) return { block: cell.block.id, ...writtenSpan(cell.block, cell) }
   const before = block.text.lastIndexOf(sum.title, sum.start - sum.title.length)
@@ -109,7 +109,7 @@ const clauseAfter = (written: string, entry: Reading): number =>
   clausesOf(written, 'comma').find(({ start }) => start >= quoteSpan(entry).end)?.start ?? Infinity
 
 /** All words of a cost in its block: its sentence, or, if that has other sums, from its title to the last of its parts. */
-export function wordsOfCost(text: ReadText, cost: PlacedSum): Passage {
+export function wordsOfCost(text: ReadText, cost: PlacedSum): BlockSpan {
   const { words, sum } = cost
   const written = text.blocks.find(({ id }) => id === words.block)?.text ?? ''
   const sentence = sentencesIn(written).findLast(({ start }) => start <= words.start) ?? words
@@ -122,7 +122,7 @@ export function wordsOfCost(text: ReadText, cost: PlacedSum): Passage {
   }
   const parts = sumsOfBlock(text, words.block).filter(({ whole }) => whole?.sum === sum)
   const overruled = sumsOfBlock(text, words.block).find((one) => one.sum === cost.overrules?.sum)
-  const all = [words, titleOf(overruled ?? cost) ?? words, ...parts.map((part) => part.words)]
+  const all = [words, costTitleSpan(overruled ?? cost) ?? words, ...parts.map((part) => part.words)]
   // A title may reach back over the entries before it, whose words are not the cost's.
   const floors = entries.map((one) => clauseAfter(written, one)).filter((at) => at <= words.start)
   const start = Math.max(Math.min(...all.map((one) => one.start)), ...floors)
@@ -131,7 +131,7 @@ export function wordsOfCost(text: ReadText, cost: PlacedSum): Passage {
   return { ...words, start, end: end + Number(isOpen) }
 }
 
-export const replacing = ({ block, start, end }: Passage, text: string) =>
+export const replacing = ({ block, start, end }: BlockSpan, text: string) =>
   ({ type: 'edit', block, from: start, to: end, text }) as const
 
 /** A title is one line. */

@@ -2,13 +2,21 @@
 import type { Sum } from '#shared/plan/plan.ts'
 import { workingStart } from '#shared/reading/reader/values.ts'
 import { deleteBlock } from '../entries/deleteEntry.ts'
-import type { Changes } from '../fields/rewrite.ts'
-import { removal } from '../entries/lists.ts'
-import type { Refusal, Reorder } from '../operations.ts'
+import type { ChangedWords } from '../fields/rewrite.ts'
+import { entryRemovalEdits } from '../entries/lists.ts'
+import type { OperationRefusal, Reorder } from '../operations.ts'
 import { moveLine } from '../entries/reorder.ts'
 import { deleteRow } from '../schedule/tableRows.ts'
 import type { WorkingCopy } from '../change/workingCopy.ts'
-import { amountWords, asTitle, colonFor, fillsLine, replacing, titleOf, wordsOfCost } from './costWords.ts'
+import {
+  amountWords,
+  asTitle,
+  colonFor,
+  fillsLine,
+  replacing,
+  costTitleSpan,
+  wordsOfCost,
+} from './costWords.ts'
 import type { PlacedSum } from './sums.ts'
 import { countAs } from './typedSum.ts'
 
@@ -16,7 +24,7 @@ import { countAs } from './typedSum.ts'
 const WORKING = /^ ?[（(][^（()）]*[×*＊][^（()）]*[)）]/u
 
 /** Whether a cost has no such field. Clearing one is no mistake, since a pasted row has empty cells. */
-export const hasOtherFields = ({ what: _what, budget: _budget, ...others }: Changes): boolean =>
+export const hasOtherFields = ({ what: _what, budget: _budget, ...others }: ChangedWords): boolean =>
   Object.values(others).some((words) => words.trim() !== '')
 
 /** A cost that was a task is shown with that task's words, not with those just before its sum. */
@@ -24,7 +32,7 @@ export const shownSum = ({ first }: WorkingCopy, { sum }: PlacedSum): Sum =>
   first.plan.costs?.find(({ block, start }) => block === sum.block && start === sum.start) ?? sum
 
 function setTitle(copy: WorkingCopy, cost: PlacedSum, title: string): void {
-  const own = titleOf({ ...cost, sum: shownSum(copy, cost) }) ?? titleOf(cost)
+  const own = costTitleSpan({ ...cost, sum: shownSum(copy, cost) }) ?? costTitleSpan(cost)
   const empty = cost.line.blocks.find(({ text }) => text === '')
   const { block, start } = copy.passageNow(cost.words)
   const now = own && copy.passageNow(own)
@@ -36,7 +44,7 @@ function setTitle(copy: WorkingCopy, cost: PlacedSum, title: string): void {
   else copy.apply(replacing({ block, start, end: start }, title + colonFor(title)))
 }
 
-export function setCost(copy: WorkingCopy, cost: PlacedSum, changes: Changes): Refusal | null {
+export function setCost(copy: WorkingCopy, cost: PlacedSum, changes: ChangedWords): OperationRefusal | null {
   const title = changes.what === undefined ? cost.sum.title : asTitle(changes.what)
   const amount = changes.budget === undefined ? undefined : amountWords(copy.first, changes.budget, cost.sum)
   if (hasOtherFields(changes)) return 'noSuchField'
@@ -52,7 +60,7 @@ export function setCost(copy: WorkingCopy, cost: PlacedSum, changes: Changes): R
     const { text = '' } = copy.block(words.block) ?? {}
     const [working = ''] = WORKING.exec(text.slice(words.end)) ?? []
     // The 3桶× before a sum goes too, unless the title has those words.
-    const titled = titleOf(cost)
+    const titled = costTitleSpan(cost)
     const { block, end } = titled ? copy.passageNow(titled) : { block: null, end: 0 }
     const start = Math.max(workingStart(text, words), block === words.block && end <= words.start ? end : 0)
     copy.apply(replacing({ ...words, start, end: words.end + working.length }, amount.words))
@@ -67,7 +75,9 @@ export function deleteSum(copy: WorkingCopy, cost: PlacedSum): void {
   const { block, start, end } = copy.passageNow(wordsOfCost(copy.first, cost))
   const { text = '', cell } = copy.block(block) ?? {}
   if (fillsLine(copy.first, cost)) return cell ? deleteRow(copy, block) : deleteBlock(copy, block)
-  const edits = cost.line.isRow ? [{ from: start, to: end, text: '' }] : removal(text, { start, end }, [])
+  const edits = cost.line.isRow
+    ? [{ from: start, to: end, text: '' }]
+    : entryRemovalEdits(text, { start, end }, [])
   for (const edit of edits) copy.apply({ type: 'edit', block, ...edit })
   if (!cell && !/[\p{L}\p{N}]/u.test(copy.block(block)?.text ?? '')) deleteBlock(copy, block)
 }
@@ -77,7 +87,7 @@ export function reorderCosts(
   cost: PlacedSum,
   place: Reorder['place'],
   other: PlacedSum,
-): Refusal | null {
+): OperationRefusal | null {
   if (cost === other) return null
   const isMoved =
     cost.line.scope === other.line.scope &&

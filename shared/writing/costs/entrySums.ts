@@ -6,13 +6,13 @@ import { formatAmount } from '#shared/reading/render/notes.ts'
 import { addEntry } from '../entries/addEntry.ts'
 import { changeKind, type ToEntry } from '../entries/changeKind.ts'
 import { deleteEntry, dropEntry } from '../entries/deleteEntry.ts'
-import { linesOf, writtenSpan } from '../entries/editEntry.ts'
+import { blockWithFieldLines, writtenSpan } from '../entries/editEntry.ts'
 import { type Entry, entryIn, placedOf, readingOf } from '../fields/entry.ts'
 import { wordsOfEntry } from '../entries/lists.ts'
-import type { ChangeKind, EntryRef, Passage, Refusal } from '../operations.ts'
-import type { Found, WorkingCopy } from '../change/workingCopy.ts'
+import type { ChangeRowKind, EntryRef, BlockSpan, OperationRefusal } from '../operations.ts'
+import type { FoundEntry, WorkingCopy } from '../change/workingCopy.ts'
 import { writeFields } from '../entries/writeFields.ts'
-import { titleOf, wordsOfCost } from './costWords.ts'
+import { costTitleSpan, wordsOfCost } from './costWords.ts'
 import { deleteSum } from './editCost.ts'
 import { type PlacedSum, sumsAt, sumsOfBlock } from './sums.ts'
 
@@ -20,7 +20,7 @@ import { type PlacedSum, sumsAt, sumsOfBlock } from './sums.ts'
 export function sumsOfEntry(copy: WorkingCopy, entry: Entry): PlacedSum[] {
   const [{ block, context }, own] = [entry, placedOf(entry)]
   const words = own ? writtenSpan(block, wordsOfEntry(entry, own)) : { start: 0, end: 0 }
-  const below = linesOf(copy, block.id)
+  const below = blockWithFieldLines(copy, block.id)
     .slice(1)
     .map(({ id }) => id)
   return [
@@ -45,7 +45,7 @@ export function leaveSumsOut(copy: WorkingCopy, ref: EntryRef): void {
 }
 
 /** Drops the rows that the words touch, and leaves out their sums. A total stays one, since it is never added. */
-export function makePlain(copy: WorkingCopy, words: Passage): Refusal | null {
+export function makePlain(copy: WorkingCopy, words: BlockSpan): OperationRefusal | null {
   const { first } = copy
   const { block } = words
   if (copy.block(block) === undefined) return 'gone'
@@ -71,7 +71,7 @@ export function countAgain(copy: WorkingCopy, entry: Entry | null): void {
 }
 
 /** The words stay, and the sum among them becomes a cost in place of the entry. */
-export function makeCost(copy: WorkingCopy, of: EntryRef | Passage): Refusal | null {
+export function makeCost(copy: WorkingCopy, of: EntryRef | BlockSpan): OperationRefusal | null {
   const entry = 'kind' in of ? entryIn(copy.first, of) : null
   const row = copy.first.blocks.find(({ id }) => id === of.block)?.cell
   const inRow = (): PlacedSum[] =>
@@ -96,7 +96,7 @@ export function makeCost(copy: WorkingCopy, of: EntryRef | Passage): Refusal | n
  * Changes the kind of an entry or of words by `changeKind`, so that an entry's budget still counts once. A goal would
  * take the sum of a budget line (奖品：3000元) for its target, so that line moves to the goals, as a cost's does.
  */
-export function changeKindWithSum(copy: WorkingCopy, operation: ToEntry): Refusal | null {
+export function changeKindWithSum(copy: WorkingCopy, operation: ToEntry): OperationRefusal | null {
   const { of, kind } = operation
   const entry = 'kind' in of && of.kind !== kind ? entryIn(copy.first, of) : null
   const own = entry && ownSum(copy, entry)
@@ -118,13 +118,13 @@ export function changeKindWithSum(copy: WorkingCopy, operation: ToEntry): Refusa
 export function makeEntry(
   copy: WorkingCopy,
   cost: PlacedSum,
-  operation: ChangeKind & { kind: EntryKind },
-): Refusal | null {
+  operation: ChangeRowKind & { kind: EntryKind },
+): OperationRefusal | null {
   const { kind, months } = operation
   const { sum, line } = cost
   const budget = formatAmount(sum.amount, copy.first.plan.lang)
-  const words = (line.isRow ? titleOf(cost) : null) ?? wordsOfCost(copy.first, cost)
-  const marked = (): Found | undefined => {
+  const words = (line.isRow ? costTitleSpan(cost) : null) ?? wordsOfCost(copy.first, cost)
+  const marked = (): FoundEntry | undefined => {
     if (changeKind(copy, { ...operation, of: words }) !== null) return undefined
     const now = copy.passageNow(words)
     return copy

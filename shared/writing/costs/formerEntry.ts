@@ -7,8 +7,8 @@ import { writtenSpan } from '../entries/editEntry.ts'
 import { entryMark } from '../fields/blockText.ts'
 import { type Entry, entryOfSource, placedOf, wordsOfField } from '../fields/entry.ts'
 import { titleWordsOf } from '../fields/event.ts'
-import type { Refusal, SetFields } from '../operations.ts'
-import { type Found, WorkingCopy } from '../change/workingCopy.ts'
+import type { OperationRefusal, SetFields } from '../operations.ts'
+import { type FoundEntry, WorkingCopy } from '../change/workingCopy.ts'
 import { writeFields } from '../entries/writeFields.ts'
 import { amountWords, asTitle, fillsLine, replacing } from './costWords.ts'
 import { deleteSum, setCost, shownSum } from './editCost.ts'
@@ -16,7 +16,7 @@ import { ownSum, sumsOfEntry } from './entrySums.ts'
 import { type PlacedSum, sumsOfBlock } from './sums.ts'
 
 /** The entry of the caller's text that a cost was made from. Undefined if its words also hold another row. */
-export function formerEntry(copy: WorkingCopy, cost: PlacedSum): Found | undefined {
+export function formerEntry(copy: WorkingCopy, cost: PlacedSum): FoundEntry | undefined {
   const { first } = copy
   const source = first.sourceOf(cost.sum.block)
   const all = copy.firstEntriesIn(cost.sum.block)
@@ -34,7 +34,7 @@ export function formerEntry(copy: WorkingCopy, cost: PlacedSum): Found | undefin
   })
 }
 
-function entryNow(copy: WorkingCopy, former: Found | undefined): Entry | null {
+function entryNow(copy: WorkingCopy, former: FoundEntry | undefined): Entry | null {
   const now = former && copy.follow(former)
   return now ? copy.entryOf(now) : null
 }
@@ -47,13 +47,13 @@ export function deleteCost(copy: WorkingCopy, cost: PlacedSum): void {
 }
 
 /** Marks an entry's words, as far as the sum of `cost`. */
-function markEntry(copy: WorkingCopy, { reading, since }: Found, cost: PlacedSum): void {
+function markEntry(copy: WorkingCopy, { reading, since }: FoundEntry, cost: PlacedSum): void {
   const end = Math.max(reading.start + endOfWords(reading.quote), cost.words.end)
   const { block, ...all } = copy.passageNow({ block: reading.block, start: reading.start, end }, since)
   copy.apply({ type: 'mark', block, ...entryMark(all, kindOf(reading)) })
 }
 
-function renameEntry(copy: WorkingCopy, entry: Entry, old: string, title: string): Refusal | null {
+function renameEntry(copy: WorkingCopy, entry: Entry, old: string, title: string): OperationRefusal | null {
   const words = titleWordsOf(entry)
   // A title that reaches beyond the entry's words replaces all of them, and they may have the sum.
   const changes = words.includes(old)
@@ -66,7 +66,7 @@ function renameEntry(copy: WorkingCopy, entry: Entry, old: string, title: string
   return dropEntry(copy, renamed)
 }
 
-const isIntact = (copy: WorkingCopy, one: Found): boolean =>
+const isIntact = (copy: WorkingCopy, one: FoundEntry): boolean =>
   copy.follow(one)?.reading.quote === one.reading.quote
 
 /** Whether a former entry reads its budget from this sum. */
@@ -99,7 +99,11 @@ function setRepeat(copy: WorkingCopy, cost: PlacedSum, budget: string): void {
 }
 
 /** A new title may lack the month that set a task apart. Its words and its sum would then pass to the task before it. */
-export function changeCost(copy: WorkingCopy, cost: PlacedSum, { changes }: SetFields): Refusal | null {
+export function changeCost(
+  copy: WorkingCopy,
+  cost: PlacedSum,
+  { changes }: SetFields,
+): OperationRefusal | null {
   const { what, ...others } = changes
   if (changes.budget !== undefined) setRepeat(copy, cost, changes.budget)
   const former = what === undefined ? undefined : formerEntry(copy, cost)
@@ -108,7 +112,7 @@ export function changeCost(copy: WorkingCopy, cost: PlacedSum, { changes }: SetF
   const before = copy.entriesIn(cost.sum.block)
   const own = copy.follow(former)?.reading
   const neighbours = before.filter(({ reading }) => reading !== own)
-  let refusal: Refusal | null = null
+  let refusal: OperationRefusal | null = null
   const isDone = copy.attempt(() => {
     refusal = setCost(copy, cost, changes)
     if (refusal !== null || copy.entriesIn(cost.sum.block).length >= before.length) return true

@@ -4,7 +4,7 @@ import type { Sum } from '#shared/plan/plan.ts'
 import { decidedRole } from '#shared/plan/decisions/parts.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
 import { isNameAndPrice } from '#shared/reading/reader/sums.ts'
-import type { DecideSection, Refusal } from '../operations.ts'
+import type { DecideSection, OperationRefusal } from '../operations.ts'
 import type { WorkingCopy } from '../change/workingCopy.ts'
 import { type PlacedSum, sumsOfPlan } from './sums.ts'
 
@@ -40,7 +40,10 @@ export function sectionSums(text: PlanReading, block: BlockId): SectionSums | nu
   return sums.length > 0 ? { heading, sums } : null
 }
 
-export function decideSection(copy: WorkingCopy, { heading, counted }: DecideSection): Refusal | null {
+export function decideSection(
+  copy: WorkingCopy,
+  { heading, counted }: DecideSection,
+): OperationRefusal | null {
   const sums = sumsUnder(copy.first, heading)
   const ticked = counted.map(({ block, start }) =>
     sums.find(({ sum }) => sum.block === block && sum.start === start),

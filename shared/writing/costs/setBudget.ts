@@ -1,7 +1,7 @@
 /** Sets or clears the total budget that the plan states. */
 import type { Plan } from '#shared/plan/plan.ts'
 import { sentencesIn } from '#shared/reading/reader/text.ts'
-import type { Refusal } from '../operations.ts'
+import type { OperationRefusal } from '../operations.ts'
 import type { WorkingCopy } from '../change/workingCopy.ts'
 import { addToBudgetSection, removeEmptySection } from './budgetSection.ts'
 import { amountWords, replacing, wordsOfCost } from './costWords.ts'
@@ -43,7 +43,7 @@ function clearBudget(copy: WorkingCopy, stated: PlacedSum): void {
       copy.expectSum({ words: other.words, since: 0, role: 'subtotal', isOptional: true })
 }
 
-export function setBudget(copy: WorkingCopy, typed: string): Refusal | null {
+export function setBudget(copy: WorkingCopy, typed: string): OperationRefusal | null {
   const stated = sumsOfPlan(copy.first).find(({ role }) => role === 'stated')
   if (typed.trim() === '') {
     if (stated) clearBudget(copy, stated)

@@ -3,11 +3,11 @@ import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { SumRole } from '#shared/plan/decisions/decision.ts'
-import { decide, decidedBlocks, type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
-import { decidedRole, type Quoted, rowDecision, sumDecision } from '#shared/plan/decisions/parts.ts'
+import { setDecision, decidedBlocks, type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { decidedRole, type QuotedPart, rowDecision, sumDecision } from '#shared/plan/decisions/parts.ts'
 import { overlap, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
-import type { Passage, Refusal } from '../operations.ts'
+import type { BlockSpan, OperationRefusal } from '../operations.ts'
 import type { ExpectedSum, WorkingCopy } from '../change/workingCopy.ts'
 import { type PlacedSum, sumsAt, sumsOfPlan } from './sums.ts'
 
@@ -31,13 +31,13 @@ const entriesByBlock = memoizeWeak(({ goals, monthly }: Plan) =>
 )
 
 /** 发展会员50人：300元: the words of a new or renamed cost may also read as a goal or an item, which nobody meant. */
-const newEntriesIn = (before: PlanReading, after: PlanReading, { line }: PlacedSum): Quoted[] =>
+const newEntriesIn = (before: PlanReading, after: PlanReading, { line }: PlacedSum): QuotedPart[] =>
   line.blocks.flatMap(({ id }) =>
     entriesByBlock(before.plan).has(id) ? [] : (entriesByBlock(after.plan).get(id) ?? []),
   )
 
 /** Whether a sum was the budget of an entry to which a label now gives another, or none. */
-function isReplaced(copy: WorkingCopy, old: Passage, after: PlanReading): boolean {
+function isReplaced(copy: WorkingCopy, old: BlockSpan, after: PlanReading): boolean {
   const [{ first }, { block }] = [copy, old]
   if (!fieldsIn(copy.block(block)?.text ?? '').some(({ name }) => name === 'budget')) return false
   const [own] = sumsAt(first, old)
@@ -80,10 +80,10 @@ function keptCosts({ first, blocks }: WorkingCopy, before: PlanReading, decision
 export function settleSums(
   copy: WorkingCopy,
   entries: Decisions,
-): { decisions: Decisions; refused: Map<ExpectedSum, Refusal> } {
+): { decisions: Decisions; refused: Map<ExpectedSum, OperationRefusal> } {
   const { first, blocks, expectedSums } = copy
   const all = [...unchanged(copy), ...expectedSums]
-  const [decisions, refused] = [{} as Decisions, new Map<ExpectedSum, Refusal>()]
+  const [decisions, refused] = [{} as Decisions, new Map<ExpectedSum, OperationRefusal>()]
   if (all.length === 0) return { decisions, refused }
   const stored = { ...first.front.decisions, ...entries }
   const text =
@@ -104,7 +104,7 @@ export function settleSums(
     if (other === stated || role !== 'stated') continue
     // A plan has one total budget. The rules could count the former one, if it reads like a cost.
     wanted.delete(other)
-    decide(decisions, sumDecision(other.sum, other.shape === 'plain' ? 'leftOut' : null))
+    setDecision(decisions, sumDecision(other.sum, other.shape === 'plain' ? 'leftOut' : null))
   }
   for (const [now, one] of wanted) {
     const { isDecision, isOptional } = one
@@ -115,8 +115,8 @@ export function settleSums(
     const isRead = isRight(now, role) || (isOptional && now.role === 'entry')
     if (!isDecision && isRead && rivals.length === 0) continue
     if (first.isWordsOnly && !isOptional && role !== null) refused.set(one, 'notSuggestible')
-    decide(decisions, sumDecision(now.sum, role && STORED_ROLES[role]))
-    for (const entry of rivals) decide(decisions, rowDecision(entry, 'dropped'))
+    setDecision(decisions, sumDecision(now.sum, role && STORED_ROLES[role]))
+    for (const entry of rivals) setDecision(decisions, rowDecision(entry, 'dropped'))
   }
   if (expectedSums.some(({ isDecision }) => isDecision))
     Object.assign(decisions, keptCosts(copy, text, { ...stored, ...decisions }))

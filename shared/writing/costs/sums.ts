@@ -7,16 +7,16 @@ import type { PlanReading } from '#shared/reading/reader/read.ts'
 import {
   claimsOf,
   hasPeriod,
-  type Line,
+  type SumLine,
   linesWithSums,
   withoutDuplicates,
 } from '#shared/reading/reader/sums.ts'
 import { toSimplified } from '#shared/reading/reader/text.ts'
-import type { CostRef, Passage, SumRef } from '../operations.ts'
+import type { CostRef, BlockSpan, SumRef } from '../operations.ts'
 
-export type PlacedSum = Line['sums'][number] & {
-  words: Passage
-  line: Line
+export type PlacedSum = SumLine['sums'][number] & {
+  words: BlockSpan
+  line: SumLine
   /** `entry` is the counted budget of a goal or an item. */
   role: 'cost' | 'entry' | 'stated' | 'subtotal' | 'leftOut'
 }
@@ -48,7 +48,7 @@ const byBlock = memoizeWeak((text: PlanReading) => Map.groupBy(sumsOfPlan(text),
 export const sumsOfBlock = (text: PlanReading, block: BlockId): PlacedSum[] => byBlock(text).get(block) ?? []
 
 /** The sums that share words with a passage. */
-export const sumsAt = (text: PlanReading, { block, start, end }: Passage): PlacedSum[] =>
+export const sumsAt = (text: PlanReading, { block, start, end }: BlockSpan): PlacedSum[] =>
   sumsOfBlock(text, block).filter(({ words }) => start < end && words.start < end && start < words.end)
 
 /** The sum that gives each goal or item its budget. */

@@ -66,17 +66,17 @@ function sumOver(range: Range, total: PlacedSum, sums: Sums, isPart: (one: Place
   return add(parts.map(({ sum }) => ceilingOf(sum.amount)))
 }
 
-export const isCounted = ({ role }: PlacedSum): boolean => role === 'cost' || role === 'entry'
+export const isCountedSum = ({ role }: PlacedSum): boolean => role === 'cost' || role === 'entry'
 /** A row that no longer counts is still a part of its table's arithmetic. */
 export const isListed = (one: PlacedSum): boolean =>
-  isCounted(one) || (one.role === 'leftOut' && one.shape === 'plain')
+  isCountedSum(one) || (one.role === 'leftOut' && one.shape === 'plain')
 
 /** So is a sum that the reader counts only while the total agrees, such as the first of two in one line. */
 const isListedOrUnclear = (one: PlacedSum): boolean =>
   isListed(one) || (one.role === 'leftOut' && one.shape === 'unclear')
 
 /** Which sums a total may add up, from the fewest to the most. */
-export const PARTS = [isCounted, isListed, isListedOrUnclear]
+export const PARTS = [isCountedSum, isListed, isListedOrUnclear]
 
 /** A total, and the way in which it adds up. */
 export type RightTotal = { total: PlacedSum; range: Range; isPart: (one: PlacedSum) => boolean }

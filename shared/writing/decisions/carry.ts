@@ -19,7 +19,7 @@ import {
   entryMarksOf,
   followParts,
   isWholeLine,
-  type Part,
+  type LinePart,
   rowParts,
   sumParts,
 } from '#shared/reading/reader/decisions.ts'
@@ -37,9 +37,9 @@ const blocksById = memoizeWeak(({ blocks }: ReadText) => new Map(blocks.map((blo
 /** A line's words without its number, which changes with its place. */
 const wordsOf = (block: Block | undefined): string => block?.text.slice(markerLength(block.text)).trim() ?? ''
 
-const quoteOf = (part: Part): string => ('sum' in part ? part.sum.quote : part.name)
+const quoteOf = (part: LinePart): string => ('sum' in part ? part.sum.quote : part.name)
 
-function partsOf(text: ReadText, { id }: Block): Part[] {
+function partsOf(text: ReadText, { id }: Block): LinePart[] {
   const reading = text.sourceOf(id)?.reading
   const sums = sumParts(linesWithSums(text.plan, text.text), (block) => block === id)
   return [...(sums.get(id) ?? []), ...(reading ? rowParts(reading) : [])]
@@ -56,9 +56,9 @@ type Edit = {
   before: ReadText
   after: ReadText
   targets: Target[]
-  partsIn: (block: Block) => Part[]
+  partsIn: (block: Block) => LinePart[]
   /** The blocks, sums and rows that are known to be another line's. */
-  taken: Set<Target | Part>
+  taken: Set<Target | LinePart>
 }
 
 /** The blocks that have a line's words now: all of them, or after a split only a part. */
@@ -75,9 +75,9 @@ function holdersOf({ text, block }: Source, { before, after, targets, taken }: E
 }
 
 /** A sum or a row with what was said about it, and what it has become. */
-type Move = { now: Part; seen: Seen | undefined; decisions: Decision[] }
+type Move = { now: LinePart; seen: Seen | undefined; decisions: Decision[] }
 
-const placeOf = (part: Part): string =>
+const placeOf = (part: LinePart): string =>
   'sum' in part
     ? `sum ${part.sum.block} ${part.sum.start}`
     : `row ${part.entry.block} ${part.entry.start} ${part.name}`

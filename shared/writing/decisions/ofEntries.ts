@@ -2,17 +2,17 @@
 import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { changedSince, decidedBlocks, type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { givenName } from '#shared/plan/decisions/owners.ts'
-import { decisionsAbout, refOf } from '#shared/plan/decisions/parts.ts'
+import { decisionsAbout, partRefOf } from '#shared/plan/decisions/parts.ts'
 import { renameDecision } from '#shared/plan/decisions/renames.ts'
 import type { Reading } from '#shared/reading/reader/entries.ts'
 import { formerEntry } from '../costs/formerEntry.ts'
 import { costAt } from '../costs/sums.ts'
 import { entryIn, readingOf } from '../fields/entry.ts'
 import type { Operation, RowRef } from '../operations.ts'
-import type { Answer, WorkingCopy } from '../change/workingCopy.ts'
+import type { PendingDecision, WorkingCopy } from '../change/workingCopy.ts'
 
 /** A decision names its entry's words, so an edit of those needs it again: a dropped entry must not return. */
-function carriedOver(copy: WorkingCopy): Answer[] {
+function carriedOver(copy: WorkingCopy): PendingDecision[] {
   const { decisions } = copy.first.front
   const decided = decidedBlocks(decisions)
   const edited = new Set(
@@ -23,7 +23,7 @@ function carriedOver(copy: WorkingCopy): Answer[] {
     .flatMap((about) =>
       decisionsAbout(about.reading, decisions).map((one) => ({
         about,
-        decisionFor: (now: Reading) => ({ ...one, ...refOf(now) }),
+        decisionFor: (now: Reading) => ({ ...one, ...partRefOf(now) }),
       })),
     )
 }

@@ -3,7 +3,7 @@ import type { Decision } from '#shared/plan/decisions/decision.ts'
 import { decidedBlocks, type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { followedLines } from '#shared/plan/decisions/lines.ts'
 import { isDrop } from '#shared/plan/decisions/parts.ts'
-import { entryMarksOf, isWholeLine, type Part } from '#shared/reading/reader/decisions.ts'
+import { entryMarksOf, isWholeLine, type LinePart } from '#shared/reading/reader/decisions.ts'
 import { budgetsIn, sumsAt, sumsOfPlan } from '../costs/sums.ts'
 import { fillsBlock } from '../entries/deleteEntry.ts'
 import { entryIn } from '../fields/entry.ts'
@@ -12,7 +12,7 @@ import type { WorkingCopy } from '../change/workingCopy.ts'
 import { recordLines } from './recordLines.ts'
 
 /** The block that an operation makes plain text as a whole. */
-function plainLine({ first }: WorkingCopy, operation: Operation): string[] {
+function blocksMadePlain({ first }: WorkingCopy, operation: Operation): string[] {
   if (operation.type === 'plain') {
     const { of } = operation
     return isWholeLine(first.blocks.find(({ id }) => id === of.block)?.text ?? '', of) ? [of.block] : []
@@ -55,7 +55,7 @@ export function recordChange(
   const { isWordsOnly, front } = copy.first
   const held = followedLines(stored)
   if (isWordsOnly) return {}
-  const plain = new Set(operations.flatMap((one) => plainLine(copy, one)))
+  const plain = new Set(operations.flatMap((one) => blocksMadePlain(copy, one)))
   const blocks = new Set([
     ...plain,
     ...decidedBlocks(
@@ -70,7 +70,7 @@ export function recordChange(
   if (blocks.size + copy.expectedSums.length === 0 && !operations.some(isAboutMoney)) return {}
   const [text, decided] = [copy.read(), decidedSums(copy, operations)]
   for (const { sum } of sumsOfPlan(text)) if (decided.has(sum)) blocks.add(sum.block)
-  const decides = (part: Part): boolean => 'sum' in part && decided.has(part.sum)
+  const decides = (part: LinePart): boolean => 'sum' in part && decided.has(part.sum)
   const hadMark = (id: string): boolean =>
     copy.first.blocks.some((one) => one.id === id && entryMarksOf(one).length > 0)
   const decisions = { ...front.decisions, ...added }

@@ -14,12 +14,12 @@ import {
   isWholeLine,
   lapseOf,
   lineMarkOf,
-  type Part,
+  type LinePart,
   type RowPart,
   rowParts,
   sumParts,
 } from '#shared/reading/reader/decisions.ts'
-import { isSameValue } from '#shared/reading/reader/entries.ts'
+import { isEqualByValue } from '#shared/reading/reader/entries.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
 import { linesWithSums } from '#shared/reading/reader/sums.ts'
 
@@ -33,16 +33,16 @@ export type Recording = {
   /** The lines whose decisions may have changed. */
   blocks: ReadonlySet<string>
   /** Whether the change itself decides this sum or row, which ends any question about it. */
-  decides?: (part: Part) => boolean
+  decides?: (part: LinePart) => boolean
   /** What a sum or a row was in the line from which the change has moved it. */
-  moved?: (part: Part) => Seen | undefined
+  moved?: (part: LinePart) => Seen | undefined
   /** The lines that are plain text, whatever rows their words give. */
   plain?: ReadonlySet<string>
   /** Whether a line had a mark before the change. If it has none now, its goal or task has gone elsewhere. */
   hadMark?: (block: string) => boolean
 }
 
-function seenNow(part: Part, old: Seen | undefined, { decisions, decides }: Recording): Seen {
+function seenNow(part: LinePart, old: Seen | undefined, { decisions, decides }: Recording): Seen {
   const isNew = decides?.(part)
   if (old && 'sum' in part && !isNew && lapseOf(old, part)) return old
   const decision = decisionOf(part, decisions)
@@ -60,14 +60,14 @@ function seenNow(part: Part, old: Seen | undefined, { decisions, decides }: Reco
 }
 
 /** What is to be recorded of a line's sums, or of its rows. One whose decision is in question stays as it was. */
-function seenParts(before: Seen[], parts: Part[], isPlain: boolean, recording: Recording): Seen[] {
+function seenParts(before: Seen[], parts: LinePart[], isPlain: boolean, recording: Recording): Seen[] {
   const { decisions, moved } = recording
   const { seenAs, lost } = followParts(before, parts)
-  const isSettled = (part: Part): boolean =>
+  const isSettled = (part: LinePart): boolean =>
     decisionOf(part, decisions) !== undefined ||
     moved?.(part) !== undefined ||
     ('entry' in part && isRightAsRead(part.entry, decisions))
-  const isAsked = (part: Part): boolean =>
+  const isAsked = (part: LinePart): boolean =>
     isPlain ? !seenAs.has(part) : reasonToAsk(part, decisions) === 'reworded'
   const open = parts.filter((part) => isAsked(part) && !isSettled(part))
   const now = parts
@@ -119,10 +119,10 @@ export function recordLines(recording: Recording): Decisions {
     const [sums = [], reading] = [allSums.get(id), readings.get(id)]
     const rows = reading ? rowParts(reading) : []
     const kind = kindNow(block, rows, recording)
-    const recorded = (of: PartsOf, parts: Part[]): Decision[] => {
+    const recorded = (of: PartsOf, parts: LinePart[]): Decision[] => {
       const before = seenIn(id, of, stored)
       const now = seenParts(before, parts, kind === 'plain' && of === 'sums', recording)
-      return isSameValue(before, now) ? [] : recordOf(id, of, now)
+      return isEqualByValue(before, now) ? [] : recordOf(id, of, now)
     }
     const changes: Decision[] = [
       ...(kind === lineKind(id, stored) ? [] : [{ about: 'line', block: id, is: kind ?? null } as const]),

@@ -16,16 +16,16 @@ import { writeDecisions } from '#shared/text/decisions.ts'
 import type { Attributes, Change, Step } from '../change/change.ts'
 import { BlockWords } from './blockWords.ts'
 import { charactersOf } from './characters.ts'
-import { attach, detach, EditableTree, Element, indexOf, parentOf } from './editableTree.ts'
+import { attach, detach, EditableTree, EditableElement, indexOf, parentElement } from './editableTree.ts'
 
 /** New blocks go through a scratch document, so that they are stored as an import stores them. */
-function elementsOf(blocks: readonly Block[], scratch: Y.Doc): Element[] {
+function elementsOf(blocks: readonly Block[], scratch: Y.Doc): EditableElement[] {
   const elements = nodesOfBlocks(blocks).map(elementOf)
   scratch.getXmlFragment(BODY).insert(0, elements)
-  return elements.map((element) => Element.read(element))
+  return elements.map((element) => EditableElement.read(element))
 }
 
-function setAttributes(block: Element, { fix, months, rows, ...plain }: Attributes): void {
+function setAttributes(block: EditableElement, { fix, months, rows, ...plain }: Attributes): void {
   // Corrections can only be removed.
   const removed =
     fix === undefined
@@ -45,7 +45,7 @@ function setAttributes(block: Element, { fix, months, rows, ...plain }: Attribut
 }
 
 /** A cell that is merged with the rows below moves down to the next. */
-function removeRow(table: Element, index: number): void {
+function removeRow(table: EditableElement, index: number): void {
   const [row, next] = [at(table.children, index), table.children[index + 1]]
   if (next && row.children.some(({ attrs }) => coveredBy(attrs).rows)) {
     const cells = placeCells(
@@ -63,13 +63,14 @@ function removeRow(table: Element, index: number): void {
 
 function applySteps(tree: EditableTree, steps: readonly Step[]): void {
   const scratch = new Y.Doc()
-  const wordsIn = memoizeWeak((block: Element) => new BlockWords(block, tree.newId))
+  const wordsIn = memoizeWeak((block: EditableElement) => new BlockWords(block, tree.newId))
   const wordsOf = (id: BlockId): BlockWords => wordsIn(tree.block(id))
-  const paragraph = (text: string): Element => Element.paragraph({ id: tree.newId() }, charactersOf(text))
-  const tableOf = (cell: BlockId): Element => parentOf(parentOf(tree.block(cell)))
+  const paragraph = (text: string): EditableElement =>
+    EditableElement.paragraph({ id: tree.newId() }, charactersOf(text))
+  const tableOf = (cell: BlockId): EditableElement => parentElement(parentElement(tree.block(cell)))
   /** The list item with this id, or the row of the cell. */
-  const lineOf = (id: BlockId): Element =>
-    tree.block(id).type === NODES.listItem ? tree.block(id) : parentOf(tree.block(id))
+  const lineOf = (id: BlockId): EditableElement =>
+    tree.block(id).type === NODES.listItem ? tree.block(id) : parentElement(tree.block(id))
 
   const apply = (step: Step): void => {
     switch (step.type) {
@@ -91,25 +92,25 @@ function applySteps(tree: EditableTree, steps: readonly Step[]): void {
       }
       case 'insertItem': {
         const above = tree.block(step.block)
-        const item = Element.create(NODES.listItem, { id: step.item.id }, [paragraph(step.item.text)])
-        return tree.insert(parentOf(above), indexOf(above) + 1, [item])
+        const item = EditableElement.create(NODES.listItem, { id: step.item.id }, [paragraph(step.item.text)])
+        return tree.insert(parentElement(above), indexOf(above) + 1, [item])
       }
       case 'moveBeside': {
         const [own, other] = [lineOf(step.block), lineOf(step.other)]
         detach(own)
-        return attach(parentOf(other), indexOf(other) + (step.place === 'after' ? 1 : 0), [own])
+        return attach(parentElement(other), indexOf(other) + (step.place === 'after' ? 1 : 0), [own])
       }
       case 'remove': {
         const block = tree.block(step.block)
         // The last item of a list takes that list along.
-        const isLast = block.type === NODES.listItem && parentOf(block).children.length === 1
-        return detach(isLast ? parentOf(block) : block)
+        const isLast = block.type === NODES.listItem && parentElement(block).children.length === 1
+        return detach(isLast ? parentElement(block) : block)
       }
       case 'insertRow': {
         const cells = step.cells.map(({ id, text }) =>
-          Element.create(NODES.tableCell, { id }, text.split('\n').map(paragraph)),
+          EditableElement.create(NODES.tableCell, { id }, text.split('\n').map(paragraph)),
         )
-        return tree.insert(tableOf(step.block), step.row, [Element.create(NODES.tableRow, {}, cells)])
+        return tree.insert(tableOf(step.block), step.row, [EditableElement.create(NODES.tableRow, {}, cells)])
       }
       case 'removeRow':
         return removeRow(tableOf(step.block), step.row)

@@ -6,10 +6,10 @@ import { decodeMarks, encodeMarks } from '#shared/text/merge/marks.ts'
 import { at, HARD_BREAK } from '#shared/text/merge/node.ts'
 import { holdsWords } from '#shared/text/passages.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { type Character, charactersOf, textOf, withoutOrigin } from './characters.ts'
-import { attach, detach, Element, indexOf, isList, parentOf } from './editableTree.ts'
+import { type Character, charactersOf, charactersText, withoutOrigin } from './characters.ts'
+import { attach, detach, EditableElement, indexOf, isList, parentElement } from './editableTree.ts'
 
-const paragraphsIn = (element: Element): Element[] =>
+const paragraphsIn = (element: EditableElement): EditableElement[] =>
   holdsWords(element.type) ? [element] : element.children.flatMap(paragraphsIn)
 
 /** How many units both texts have at their start and at their end, without half of a surrogate pair. */
@@ -23,9 +23,9 @@ export class BlockWords {
   private readonly isCell: boolean
   private readonly newId: () => BlockId
   /** The paragraphs that `Block.text` joins, which leaves out the empty ones of a cell. */
-  private readonly lines: Element[]
+  private readonly lines: EditableElement[]
 
-  constructor(block: Element, newId: () => BlockId) {
+  constructor(block: EditableElement, newId: () => BlockId) {
     const isItem = block.type === NODES.listItem
     this.isCell = !isItem && !holdsWords(block.type)
     this.newId = newId
@@ -36,7 +36,7 @@ export class BlockWords {
     this.lines = counted.length > 0 ? counted : all.slice(0, 1)
     if (this.lines.length > 0) return
     // A merge can leave a cell without a line.
-    this.lines = [Element.paragraph({ id: newId() }, [])]
+    this.lines = [EditableElement.paragraph({ id: newId() }, [])]
     attach(block, 0, this.lines)
   }
 
@@ -58,7 +58,7 @@ export class BlockWords {
       if (from === 0 || JSON.stringify(marksAt(from)[name]) !== JSON.stringify(marks[name]))
         delete marks[name]
     // What the old and the new words share at their ends stays, with the comments on it.
-    const [start, end] = sharedEnds(textOf(this.slice(from, to)), text)
+    const [start, end] = sharedEnds(charactersText(this.slice(from, to)), text)
     const encoded = encodeMarks(marks)
     this.format(from, to, () => encoded)
     this.splice(from + start, to - end, charactersOf(text.slice(start, text.length - end), encoded))
@@ -84,11 +84,11 @@ export class BlockWords {
     parts.at(-1)?.push(...last.characters.slice(end.offset))
     const [own = [], ...later] = parts
     const added = later.map((line) =>
-      Element.paragraph({ ...first.attrs, id: this.newId() }, line, first.type),
+      EditableElement.paragraph({ ...first.attrs, id: this.newId() }, line, first.type),
     )
     first.characters = own
     for (const gone of this.lines.splice(start.line + 1, end.line - start.line, ...added)) detach(gone)
-    if (added.length > 0) attach(parentOf(first), indexOf(first) + 1, added)
+    if (added.length > 0) attach(parentElement(first), indexOf(first) + 1, added)
   }
 
   private format(from: number, to: number, change: (marks: string) => string): void {

@@ -5,7 +5,7 @@
 import * as Y from 'yjs'
 import { decodeMarks } from '#shared/text/merge/marks.ts'
 import { changedKeys, HARD_BREAK } from '#shared/text/merge/node.ts'
-import { readText } from '#shared/text/merge/tree.ts'
+import { readRuns } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
 
 export type Stored = Y.XmlElement | Y.XmlText
@@ -22,13 +22,13 @@ export const charactersOf = (text: string, marks = ''): Character[] =>
 
 export const withoutOrigin = ({ text, marks }: Character): Character => ({ text, marks })
 
-export const textOf = (characters: readonly Character[]): string =>
+export const charactersText = (characters: readonly Character[]): string =>
   characters.map(({ text }) => text).join('')
 
 export function readCharacters(paragraph: Y.XmlFragment): Character[] {
   return paragraph.toArray().flatMap((stored): Character[] => {
     if (stored instanceof Y.XmlText)
-      return readText(stored)
+      return readRuns(stored)
         .flatMap(({ text, marks }) => text.split('').map((unit) => ({ text: unit, marks })))
         .map((one, offset) => ({ ...one, origin: { stored, offset, marks: one.marks } }))
     if (!(stored instanceof Y.XmlElement) || stored.nodeName !== NODES.hardBreak) return []
@@ -71,7 +71,7 @@ function writeText(text: Y.XmlText, characters: readonly Character[]): void {
     if (origin) {
       const changed = changedKeys(decodeMarks(origin.marks), marks).map((name) => [name, marks[name] ?? null])
       delta.push({ retain: run.length, attributes: Object.fromEntries(changed) })
-    } else delta.push({ insert: textOf(run), attributes: marks })
+    } else delta.push({ insert: charactersText(run), attributes: marks })
   }
   if (lengthOf(text) > passed) delta.push({ delete: lengthOf(text) - passed })
   text.applyDelta(delta)

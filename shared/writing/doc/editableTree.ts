@@ -9,34 +9,38 @@ import { type Character, readCharacters, type Stored, withoutOrigin, writeCharac
 
 type Attrs = Record<string, unknown>
 
-export class Element {
+export class EditableElement {
   readonly type: string
-  parent: Element | null = null
+  parent: EditableElement | null = null
   /** Null for a new or a moved element, which is written anew. */
   private stored: Y.XmlFragment | null = null
   /** Each part is read from `stored` when it is first used. */
-  private readonly parts: { attrs?: Attrs; characters?: Character[]; children?: Element[] } = {}
+  private readonly parts: { attrs?: Attrs; characters?: Character[]; children?: EditableElement[] } = {}
 
   private constructor(type: string) {
     this.type = type
   }
 
-  static read(stored: Y.XmlFragment, parent: Element | null = null): Element {
-    const element = new Element(stored instanceof Y.XmlElement ? stored.nodeName : NODES.doc)
+  static read(stored: Y.XmlFragment, parent: EditableElement | null = null): EditableElement {
+    const element = new EditableElement(stored instanceof Y.XmlElement ? stored.nodeName : NODES.doc)
     element.stored = stored
     element.parent = parent
     return element
   }
 
-  static create(type: string, attrs: Attrs, children: readonly Element[] = []): Element {
-    const element = new Element(type)
+  static create(type: string, attrs: Attrs, children: readonly EditableElement[] = []): EditableElement {
+    const element = new EditableElement(type)
     element.parts.attrs = attrs
     attach(element, 0, children)
     return element
   }
 
-  static paragraph(attrs: Attrs, characters: readonly Character[], type: string = NODES.paragraph): Element {
-    const element = Element.create(type, attrs)
+  static paragraph(
+    attrs: Attrs,
+    characters: readonly Character[],
+    type: string = NODES.paragraph,
+  ): EditableElement {
+    const element = EditableElement.create(type, attrs)
     element.characters = characters.map(withoutOrigin)
     return element
   }
@@ -58,14 +62,14 @@ export class Element {
     this.parts.characters = characters
   }
 
-  get children(): Element[] {
+  get children(): EditableElement[] {
     return (this.parts.children ??= (holdsWords(this.type) ? [] : (this.stored?.toArray() ?? []))
       .filter((child) => child instanceof Y.XmlElement)
-      .map((child) => Element.read(child, this)))
+      .map((child) => EditableElement.read(child, this)))
   }
 
   /** Yjs cannot move an element, so one that moves is copied. The others keep their identity. */
-  copy(): Element {
+  copy(): EditableElement {
     const children = this.children.map((child) => child.copy())
     Object.assign(this.parts, { attrs: this.attrs, characters: this.characters.map(withoutOrigin), children })
     this.stored = null
@@ -95,28 +99,29 @@ function writeChildren(parent: Y.XmlFragment, wanted: readonly Stored[]): void {
   for (const [index, child] of wanted.entries()) if (child.doc === null) parent.insert(index, [child])
 }
 
-export const isList = ({ type }: Element): boolean => type === NODES.bulletList || type === NODES.orderedList
+export const isList = ({ type }: EditableElement): boolean =>
+  type === NODES.bulletList || type === NODES.orderedList
 
-export function parentOf({ parent }: Element): Element {
+export function parentElement({ parent }: EditableElement): EditableElement {
   if (parent === null) throw new Error('The element is not in the text')
   return parent
 }
 
-export const indexOf = (element: Element): number => parentOf(element).children.indexOf(element)
+export const indexOf = (element: EditableElement): number => parentElement(element).children.indexOf(element)
 
-export function detach(element: Element): void {
-  parentOf(element).children.splice(indexOf(element), 1)
+export function detach(element: EditableElement): void {
+  parentElement(element).children.splice(indexOf(element), 1)
   element.parent = null
 }
 
 /** Inserts new elements, or moves detached ones. */
-export function attach(parent: Element, index: number, elements: readonly Element[]): void {
+export function attach(parent: EditableElement, index: number, elements: readonly EditableElement[]): void {
   for (const element of elements) element.copy().parent = parent
   parent.children.splice(index, 0, ...elements)
 }
 
 /** The elements that `blocksOfNodes` makes a block of, in its order. */
-function blocksIn(element: Element, isTop: boolean): Element[] {
+function blocksIn(element: EditableElement, isTop: boolean): EditableElement[] {
   if (holdsWords(element.type)) return isTop ? [element] : []
   if (element.type === NODES.table) return element.children.flatMap(({ children }) => children)
   if (!isList(element)) return namesItsText(element.type) ? [element] : []
@@ -127,12 +132,12 @@ function blocksIn(element: Element, isTop: boolean): Element[] {
 }
 
 export class EditableTree {
-  readonly root: Element
+  readonly root: EditableElement
   readonly newId: () => BlockId
-  private readonly byId = new Map<BlockId, Element>()
+  private readonly byId = new Map<BlockId, EditableElement>()
 
   constructor(body: Y.XmlFragment, newId: () => BlockId) {
-    this.root = Element.read(body)
+    this.root = EditableElement.read(body)
     this.newId = newId
     const blocks = this.root.children.flatMap((child) => blocksIn(child, true))
     for (const [place, block] of blocks.entries()) {
@@ -142,7 +147,7 @@ export class EditableTree {
   }
 
   /** A block that a program wrote without an id is named by its place, and gets an id here. */
-  block(id: BlockId): Element {
+  block(id: BlockId): EditableElement {
     const block = this.byId.get(id)
     if (block === undefined) throw new Error(`The text has no block ${id}`)
     block.attrs['id'] ??= this.newId()
@@ -150,7 +155,7 @@ export class EditableTree {
   }
 
   /** Inserts new elements, whose blocks later steps may name. */
-  insert(parent: Element, index: number, elements: readonly Element[]): void {
+  insert(parent: EditableElement, index: number, elements: readonly EditableElement[]): void {
     attach(parent, index, elements)
     const own = elements.flatMap((one) => (one.type === NODES.tableRow ? one.children : blocksIn(one, true)))
     for (const block of own) this.byId.set(BlockId.parse(block.id), block)
@@ -160,7 +165,7 @@ export class EditableTree {
   topIndex(id: BlockId | null): number {
     if (id === null) return this.root.children.length
     let element = this.block(id)
-    while (element.parent !== this.root) element = parentOf(element)
+    while (element.parent !== this.root) element = parentElement(element)
     return indexOf(element)
   }
 }

@@ -6,12 +6,12 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { type EntryKind, parseField } from '#shared/reading/reader/entries.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { signatureLines } from '#shared/reading/render/signatures.ts'
-import { entriesOf, type Entry, entryIn, newEntry } from '../fields/entry.ts'
+import { entriesInText, type Entry, entryIn, newEntry } from '../fields/entry.ts'
 import { rewriteEntry } from '../fields/rewrite.ts'
 import { differingFields, langFor, monthsInWords } from '../fields/fieldWords.ts'
 import { markLikeList, renumberLists } from './listNumbers.ts'
 import { addToMonthRow, monthCellsOf } from '../schedule/monthRows.ts'
-import type { AddEntry, Refusal } from '../operations.ts'
+import type { AddEntry, OperationRefusal } from '../operations.ts'
 import { endOfEntry, placeInProse, placeInSchedule } from '../schedule/schedule.ts'
 import { labelLikeNeighbours } from '../schedule/scheduleLabels.ts'
 import { addRow, taskCellsNow } from '../schedule/tableRows.ts'
@@ -34,7 +34,7 @@ export const endOf = (blocks: readonly Block[], count: number): number =>
   blocks.findLastIndex((block, index) => index < count && !isEmptyLine(block)) + 1
 
 /** The index of the signature, or the text's end. */
-export const endOfBody = (blocks: readonly Block[]): number =>
+export const bodyEndIndex = (blocks: readonly Block[]): number =>
   Math.min(blocks.length, ...[...signatureLines(blocks)].filter((index) => blocks[index]?.cell === undefined))
 
 /** The blocks from the heading above an index to the next heading or the signature. */
@@ -94,7 +94,7 @@ function usualPlace(copy: WorkingCopy, entry: Addition): { at: number; isNewSect
       : level === 1 &&
         (kind === 'goal' ? !['guiding', 'principles', 'other'].includes(other) : other === 'closing'),
   )
-  const end = later ? copy.indexOf(later.block) : endOfBody(blocks)
+  const end = later ? copy.indexOf(later.block) : bodyEndIndex(blocks)
   return { at: endOf(blocks, end), isNewSection: own === undefined }
 }
 
@@ -190,7 +190,7 @@ function addToTable(copy: WorkingCopy, addition: Addition, lang: Plan['lang']): 
     addRow(copy, tasks, months, { id, text: what })
     const entry = (sample && copy.entryInExcerpt(id, { ...sample, index: 0 })) ?? addedAlone(copy, id, before)
     const [item, second] = entry
-      ? entriesOf(entry).flatMap(({ reading }) => ('task' in reading ? reading : []))
+      ? entriesInText(entry).flatMap(({ reading }) => ('task' in reading ? reading : []))
       : []
     if (!entry || !item || second) return false
     // The row names its month as the others do, which a bare month is not to replace.
@@ -201,7 +201,10 @@ function addToTable(copy: WorkingCopy, addition: Addition, lang: Plan['lang']): 
   })
 }
 
-export function addEntry(copy: WorkingCopy, operation: AddEntry & { kind: EntryKind }): Refusal | null {
+export function addEntry(
+  copy: WorkingCopy,
+  operation: AddEntry & { kind: EntryKind },
+): OperationRefusal | null {
   const { id, kind, changes } = operation
   const { plan, front, text } = copy.first
   if (!changes.what?.trim()) return 'needsWhat'

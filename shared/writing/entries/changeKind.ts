@@ -8,7 +8,7 @@ import {
   kindOf,
   markerLength,
   overlap,
-  type Placed,
+  type PlacedEntry,
   quoteSpan,
   type Reading,
   sentenceAround,
@@ -20,13 +20,13 @@ import { entryMark, lineMark } from '../fields/blockText.ts'
 import { placedOf } from '../fields/entry.ts'
 import { differingFields } from '../fields/fieldWords.ts'
 import { wordsOfEntry } from './lists.ts'
-import type { ChangeKind, EntryRef, Passage, Refusal } from '../operations.ts'
-import type { Found, WorkingCopy } from '../change/workingCopy.ts'
+import type { ChangeRowKind, EntryRef, BlockSpan, OperationRefusal } from '../operations.ts'
+import type { FoundEntry, WorkingCopy } from '../change/workingCopy.ts'
 import { keepValues, restoreFields, writeFields } from './writeFields.ts'
 
-export type ToEntry = Omit<ChangeKind, 'of'> & { of: EntryRef | Passage; kind: EntryKind }
+export type ToEntry = Omit<ChangeRowKind, 'of'> & { of: EntryRef | BlockSpan; kind: EntryKind }
 
-function passageOf(copy: WorkingCopy, of: EntryRef | Passage): Passage | null {
+function passageOf(copy: WorkingCopy, of: EntryRef | BlockSpan): BlockSpan | null {
   if (!('kind' in of)) {
     const isInText =
       of.start >= 0 && of.end <= (copy.first.blocks.find(({ id }) => id === of.block)?.text.length ?? 0)
@@ -51,7 +51,7 @@ type Touched = {
   anchor: Span | undefined
 }
 
-function nameOf(text: string, { start: from, end: to, spans, tails }: Placed): Span {
+function nameOf(text: string, { start: from, end: to, spans, tails }: PlacedEntry): Span {
   const [date] = spans.due ?? []
   const clauses = clausesOf(text, 'comma').map((clause) => {
     const start = Math.max(from, clause.start)
@@ -63,7 +63,7 @@ function nameOf(text: string, { start: from, end: to, spans, tails }: Placed): S
   return clauses.find(({ start, end }) => /\p{L}/u.test(text.slice(start, end))) ?? { start: from, end: to }
 }
 
-function touchedBy(copy: WorkingCopy, words: Passage): Touched[] {
+function touchedBy(copy: WorkingCopy, words: BlockSpan): Touched[] {
   return copy.entriesIn(words.block).flatMap((found) => {
     const entry = overlap(quoteSpan(found.reading), words) ? copy.entryOf(found) : null
     const own = entry && placedOf(entry)
@@ -91,7 +91,7 @@ function means(text: string, words: Span, { name }: Touched): boolean {
 }
 
 /** Marks the words without their line's number. Deleting the entry keeps the 2. of its line, which would then be a goal. */
-function mark(copy: WorkingCopy, words: Passage, kind: EntryKind, months?: readonly number[]): void {
+function mark(copy: WorkingCopy, words: BlockSpan, kind: EntryKind, months?: readonly number[]): void {
   const { text = '' } = copy.block(words.block) ?? {}
   const first = markerLength(text)
   const start = words.start < first && first < words.end ? first : words.start
@@ -103,10 +103,10 @@ function mark(copy: WorkingCopy, words: Passage, kind: EntryKind, months?: reado
 }
 
 /** Marks all of the entry that the words mean, if that gives one entry with its name and takes in no other. */
-function markWhole(copy: WorkingCopy, words: Passage, old: Touched, { kind, months }: ToEntry): boolean {
+function markWhole(copy: WorkingCopy, words: BlockSpan, old: Touched, { kind, months }: ToEntry): boolean {
   const { block } = words
   const all = { block, start: Math.min(words.start, old.all.start), end: Math.max(words.end, old.all.end) }
-  const entriesAt = (span: Span): Found[] =>
+  const entriesAt = (span: Span): FoundEntry[] =>
     copy.entriesIn(block).filter(({ reading }) => overlap(quoteSpan(reading), span))
   return (
     entriesAt(all).length === entriesAt(words).length &&
@@ -119,7 +119,7 @@ function markWhole(copy: WorkingCopy, words: Passage, old: Touched, { kind, mont
 }
 
 /** A mark replaces the entries of its kind that it touches, so one that only loses a later clause is marked too. */
-function keepStart(copy: WorkingCopy, words: Passage, { kind, all, anchor }: Touched): void {
+function keepStart(copy: WorkingCopy, words: BlockSpan, { kind, all, anchor }: Touched): void {
   const { text = '', kind: blockKind } = copy.block(words.block) ?? {}
   const last = clausesOf(text, 'comma').findLast(({ end }) => end <= words.start)
   if (blockKind === 'monthlyItem' && kind === blockKind) return
@@ -128,7 +128,7 @@ function keepStart(copy: WorkingCopy, words: Passage, { kind, all, anchor }: Tou
 }
 
 /** A new entry does not take the owner or the budget that was entered for another sentence of its paragraph. */
-function dropInherited(copy: WorkingCopy, made: Found): void {
+function dropInherited(copy: WorkingCopy, made: FoundEntry): void {
   const entry = copy.entryOf(made)
   const own = entry && placedOf(entry)
   if (!entry || !own) return
@@ -147,13 +147,13 @@ function asDecided({ first: { plan } }: WorkingCopy, reading: Reading): Reading 
   return listed?.amount ? { ...reading, doubt: listed.doubt } : reading
 }
 
-const isWholeItem = ({ reading }: Found): boolean => 'task' in reading && reading.source === 'block'
+const isWholeItem = ({ reading }: FoundEntry): boolean => 'task' in reading && reading.source === 'block'
 
-export function changeKind(copy: WorkingCopy, operation: ToEntry): Refusal | null {
+export function changeKind(copy: WorkingCopy, operation: ToEntry): OperationRefusal | null {
   const { kind, months } = operation
   const words = passageOf(copy, operation.of)
   if (words === null || words.start >= words.end || copy.block(words.block) === undefined) return 'gone'
-  const isInWords = ({ reading }: Found): boolean => overlap(quoteSpan(reading), words)
+  const isInWords = ({ reading }: FoundEntry): boolean => overlap(quoteSpan(reading), words)
   const [before, touched] = [copy.entriesIn(words.block), touchedBy(copy, words)]
   const { text = '' } = copy.block(words.block) ?? {}
   // A mark would cut a task off from its row's budget, so a rejected one is only kept again.

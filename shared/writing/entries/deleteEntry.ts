@@ -7,26 +7,26 @@ import {
   kindOf,
   markerLength,
   overlap,
-  type Placed,
+  type PlacedEntry,
   sentencesOfBlock,
 } from '#shared/reading/reader/entries.ts'
 import { monthHeadingOf } from '#shared/reading/reader/values.ts'
 import type { Span } from '#shared/reading/reader/text.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { editEntry, linesOf, removeBlock, writtenSpan } from './editEntry.ts'
-import { entriesOf, type Entry, placedOf } from '../fields/entry.ts'
+import { editEntry, blockWithFieldLines, removeBlock, writtenSpan } from './editEntry.ts'
+import { entriesInText, type Entry, placedOf } from '../fields/entry.ts'
 import { renumberLists } from './listNumbers.ts'
-import { removal, wordsOfEntry } from './lists.ts'
+import { entryRemovalEdits, wordsOfEntry } from './lists.ts'
 import { monthCellsOf, takeOut } from '../schedule/monthRows.ts'
-import type { Refusal } from '../operations.ts'
+import type { OperationRefusal } from '../operations.ts'
 import { handHeadingOn } from '../schedule/schedule.ts'
-import { cellsOf, removeRow, taskCellsNow } from '../schedule/tableRows.ts'
+import { cellBlocksOfTable, removeRow, taskCellsNow } from '../schedule/tableRows.ts'
 import { foundAt, type ReadText, type WorkingCopy } from '../change/workingCopy.ts'
 import { keepValues } from './writeFields.ts'
 
 /** Removes a block with its field lines. Its number and its month heading go to the blocks after it. */
 export function deleteBlock(copy: WorkingCopy, id: BlockId): void {
-  const [at, lines] = [copy.indexOf(id), linesOf(copy, id)]
+  const [at, lines] = [copy.indexOf(id), blockWithFieldLines(copy, id)]
   const { blocks } = copy
   handHeadingOn(copy, at, lines.length)
   for (const line of lines.toReversed()) removeBlock(copy, line.id)
@@ -62,7 +62,7 @@ function deleteInTable(copy: WorkingCopy, entry: Entry): void {
   const { id, cell } = entry.block
   const tasks = taskCellsNow(copy, cell?.table)
   const own = tasks.find(({ block }) => block.id === id)
-  const isBare = cellsOf(copy.blocks, cell?.table).every(
+  const isBare = cellBlocksOfTable(copy.blocks, cell?.table).every(
     (one) =>
       one.id === id ||
       one.cell.row !== own?.cell.row ||
@@ -75,11 +75,11 @@ function deleteInTable(copy: WorkingCopy, entry: Entry): void {
   else takeOut(copy, own ? tasks : [], entry)
 }
 
-function removalOf(entry: Entry, own: Placed): TextEdit[] {
-  const later = entriesOf(entry).flatMap((one) =>
+function removalOf(entry: Entry, own: PlacedEntry): TextEdit[] {
+  const later = entriesInText(entry).flatMap((one) =>
     one.start > own.start && !overlap(one, own) ? one.start : [],
   )
-  return removal(entry.block.text, wordsOfEntry(entry, own), later)
+  return entryRemovalEdits(entry.block.text, wordsOfEntry(entry, own), later)
 }
 
 const hasWords = (text: string): boolean => /[\p{L}\p{N}]/u.test(text.slice(markerLength(text)))
@@ -88,7 +88,7 @@ const hasWords = (text: string): boolean => /[\p{L}\p{N}]/u.test(text.slice(mark
 export function fillsBlock(entry: Entry): boolean {
   const own = placedOf(entry)
   const { kind, text } = entry.block
-  const isAlone = own === undefined || entriesOf(entry).every((one) => overlap(one, own))
+  const isAlone = own === undefined || entriesInText(entry).every((one) => overlap(one, own))
   if (isAlone && kind === entry.kind && own?.reading.source !== 'prose') return true
   return own !== undefined && !hasWords(withoutLabelled(removalOf(entry, own).reduce(applyEdit, text)))
 }
@@ -105,7 +105,7 @@ export function deleteProse(copy: WorkingCopy, { block }: Entry, span: Span): vo
   const words = copy.passageNow({ block: block.id, ...writtenSpan(block, span) })
   const { text, cell } = copy.block(block.id) ?? {}
   if (text === undefined || words.start >= words.end) return
-  const edits = removal(text, words, [])
+  const edits = entryRemovalEdits(text, words, [])
   if (!cell && !hasWords(edits.reduce(applyEdit, text))) deleteBlock(copy, block.id)
   else for (const edit of edits) copy.apply({ type: 'edit', block: block.id, ...edit })
 }
@@ -117,7 +117,7 @@ export function dropProse(text: ReadText, id: BlockId, span: Span): Decisions {
   return decisionsOf(sentences.map(sentenceDecision))
 }
 
-export function deleteEntry(copy: WorkingCopy, entry: Entry): Refusal | null {
+export function deleteEntry(copy: WorkingCopy, entry: Entry): OperationRefusal | null {
   const own = placedOf(entry)
   const { id, kind } = entry.block
   const isWhole = fillsBlock(entry)
@@ -134,7 +134,7 @@ export function deleteEntry(copy: WorkingCopy, entry: Entry): Refusal | null {
   return null
 }
 
-export function dropEntry(copy: WorkingCopy, entry: Entry): Refusal | null {
+export function dropEntry(copy: WorkingCopy, entry: Entry): OperationRefusal | null {
   const about = foundAt(copy.entriesIn(entry.block.id), entry)
   if (about === undefined) return 'gone'
   copy.decideRow(about, 'dropped')

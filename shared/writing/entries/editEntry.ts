@@ -4,12 +4,12 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { fieldLinesBelow, MAX_FIELD_LINES } from '#shared/reading/reader/entries.ts'
 import { type LiveBlock, type Span, withoutStruck } from '#shared/reading/reader/text.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { editsBetween } from '#shared/text/suggestion.ts'
-import type { Passage } from '../operations.ts'
+import { wordingEditsBetween } from '#shared/text/suggestion.ts'
+import type { BlockSpan } from '../operations.ts'
 import type { WorkingCopy } from '../change/workingCopy.ts'
 
 /** A block and the field lines below it, without struck words. */
-export function linesOf(copy: WorkingCopy, id: BlockId): LiveBlock[] {
+export function blockWithFieldLines(copy: WorkingCopy, id: BlockId): LiveBlock[] {
   const at = copy.indexOf(id)
   const blocks = withoutStruck(at < 0 ? [] : copy.blocks.slice(at, at + 1 + MAX_FIELD_LINES))
   return [...blocks.slice(0, 1), ...fieldLinesBelow(blocks, 0)]
@@ -40,7 +40,7 @@ export function removeBlock(copy: WorkingCopy, id: BlockId): void {
 
 /** Applies edits one after another. One that deletes the break between two lines joins them. */
 export function editEntry(copy: WorkingCopy, id: BlockId, edits: readonly TextEdit[]): void {
-  let ids = linesOf(copy, id).map((line) => line.id)
+  let ids = blockWithFieldLines(copy, id).map((line) => line.id)
   for (const { from, to, text } of edits) {
     let end = -1
     const lines = ids.flatMap((one) => {
@@ -66,14 +66,18 @@ export function editEntry(copy: WorkingCopy, id: BlockId, edits: readonly TextEd
 
 /** Gives a cell other words by the smallest edits, so that the rest keeps its formats and comments. */
 export function rewriteCell(copy: WorkingCopy, id: BlockId, words: string): void {
-  const [cell] = linesOf(copy, id)
+  const [cell] = blockWithFieldLines(copy, id)
   if (cell === undefined || cell.text === words) return
-  const edits = editsBetween(cell.text, words).map(({ from, to, insert }) => ({ from, to, text: insert }))
+  const edits = wordingEditsBetween(cell.text, words).map(({ from, to, insert }) => ({
+    from,
+    to,
+    text: insert,
+  }))
   editEntry(copy, id, edits.toReversed())
 }
 
 /** Moves the words of one place to another, with their formats. Those of the places between move up or down by one. */
-export function rotateWords(copy: WorkingCopy, places: readonly Passage[], from: number, to: number): void {
+export function rotateWords(copy: WorkingCopy, places: readonly BlockSpan[], from: number, to: number): void {
   const order = [...places.keys()].toSpliced(from, 1).toSpliced(to, 0, from)
   const old = places.map((place) => ({ ...place }))
   const changed = [...old.entries()].filter(([at]) => order[at] !== at)

@@ -2,10 +2,10 @@
 import { endOfWords } from '#shared/plan/fields/fields.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { renumbered } from '#shared/plan/numbering/paragraphNumbers.ts'
-import { markerLength, overlap, type Placed } from '#shared/reading/reader/entries.ts'
+import { markerLength, overlap, type PlacedEntry } from '#shared/reading/reader/entries.ts'
 import { clausesOf, sentencesIn, type Span } from '#shared/reading/reader/text.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { entriesOf, type Entry } from '../fields/entry.ts'
+import { entriesInText, type Entry } from '../fields/entry.ts'
 
 const SEPARATOR_BEFORE = /(?:[\s。；;，,、.！!]|\band\s){0,12}$/u
 const SEPARATOR_AFTER = /^(?:[\s。；;，,、.！!]|(?<=\s)and\s){0,12}/u
@@ -21,12 +21,12 @@ function markerBefore(text: string, end: number): string {
 }
 
 /** An entry's words without their marker and closing punctuation: its clauses, its tails and the values that are its alone. */
-export function wordsOfEntry(entry: Entry, own: Placed): Span {
+export function wordsOfEntry(entry: Entry, own: PlacedEntry): Span {
   const { text } = entry.block
-  const apart = entriesOf(entry).filter((one) => !overlap(one, own))
+  const apart = entriesInText(entry).filter((one) => !overlap(one, own))
   const sentence = sentencesIn(text).findLast(({ start }) => start < own.end) ?? own
   // A goal in a later clause of a task has its date from that task's words.
-  const sharers = entriesOf(entry).filter((one) => !overlap(one, own) || one.start < own.start)
+  const sharers = entriesInText(entry).filter((one) => !overlap(one, own) || one.start < own.start)
   const shared = sharers.flatMap(({ spans }) => Object.values(spans).flat())
   const values = Object.values(own.spans)
     .flat()
@@ -50,7 +50,7 @@ const strengthOf = (separator: string): number =>
   [/[，,、]/u, /[；;]/u, /[。.！!]/u, /\n/u].findLastIndex((sign) => sign.test(separator))
 
 /** The edits, one after another, that remove these words. `later` are the starts of the entries after them. */
-export function removal(text: string, words: Span, later: readonly number[]): TextEdit[] {
+export function entryRemovalEdits(text: string, words: Span, later: readonly number[]): TextEdit[] {
   const after = SEPARATOR_AFTER.exec(text.slice(words.end))?.[0] ?? ''
   const next = words.end + after.length
   const marker = markerBefore(text, words.start)

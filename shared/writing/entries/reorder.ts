@@ -6,15 +6,15 @@ import { listKey, paragraphNumber } from '#shared/plan/numbering/paragraphNumber
 import { kindOf, overlap } from '#shared/reading/reader/entries.ts'
 import { endOfItem } from '../change/blockLists.ts'
 import { fillsBlock } from './deleteEntry.ts'
-import { linesOf, rotateWords, writtenSpan } from './editEntry.ts'
-import { entriesOf, type Entry, placedOf, readingOf } from '../fields/entry.ts'
+import { blockWithFieldLines, rotateWords, writtenSpan } from './editEntry.ts'
+import { entriesInText, type Entry, placedOf, readingOf } from '../fields/entry.ts'
 import { differingFields } from '../fields/fieldWords.ts'
 import { renumberLists } from './listNumbers.ts'
 import { wordsOfEntry } from './lists.ts'
-import type { Refusal, Reorder } from '../operations.ts'
+import type { OperationRefusal, Reorder } from '../operations.ts'
 import { moveRowBeside } from '../schedule/rowOrder.ts'
 import { headsAllYear } from '../schedule/schedule.ts'
-import type { Found, WorkingCopy } from '../change/workingCopy.ts'
+import type { FoundEntry, WorkingCopy } from '../change/workingCopy.ts'
 import { keepValues } from './writeFields.ts'
 
 type Place = Reorder['place']
@@ -73,7 +73,8 @@ function moveListItem(copy: WorkingCopy, own: Block, place: Place, other: Block)
   // Field lines move only as the item's own list.
   const holdsLines = [at, anchor].every(
     (index) =>
-      index + linesOf(copy, copy.blocks[index]?.id ?? own.id).length <= endOfItem(copy.blocks, index),
+      index + blockWithFieldLines(copy, copy.blocks[index]?.id ?? own.id).length <=
+      endOfItem(copy.blocks, index),
   )
   if (isOneList && holdsLines) copy.apply({ type: 'moveBeside', block: own.id, place, other: other.id })
   return isOneList && holdsLines
@@ -86,7 +87,7 @@ export function moveLine(copy: WorkingCopy, id: BlockId, place: Place, otherId: 
   if (own.cell) return moveRowBeside(copy, own, place, other)
   if (own.list) return moveListItem(copy, own, place, other)
   const { blocks } = copy
-  const [lines, otherLines] = [linesOf(copy, id), linesOf(copy, otherId)]
+  const [lines, otherLines] = [blockWithFieldLines(copy, id), blockWithFieldLines(copy, otherId)]
   const [at, anchor] = [copy.indexOf(id), copy.indexOf(otherId)]
   const [from, to] = [Math.min(at, anchor), Math.max(at + lines.length, anchor + otherLines.length)]
   const range = blocks.slice(from, to)
@@ -105,8 +106,8 @@ export function moveLine(copy: WorkingCopy, id: BlockId, place: Place, otherId: 
   return true
 }
 
-const alikeIn = (entry: Entry): ReturnType<typeof entriesOf> =>
-  entriesOf(entry).filter(({ reading }) => kindOf(reading) === entry.kind)
+const alikeIn = (entry: Entry): ReturnType<typeof entriesInText> =>
+  entriesInText(entry).filter(({ reading }) => kindOf(reading) === entry.kind)
 
 /** Several tasks in one cell or paragraph change places, and its numbers and punctuation stay. */
 function moveWords(copy: WorkingCopy, entry: Entry, place: Place, other: Entry): boolean {
@@ -123,7 +124,7 @@ function moveWords(copy: WorkingCopy, entry: Entry, place: Place, other: Entry):
 
 /** Running text reads by its order, so the move holds only if the entries in these blocks still read as they did. */
 function readingAlike(copy: WorkingCopy, blocks: readonly Block[], move: () => boolean): boolean {
-  const entries = (): Found[] => blocks.flatMap(({ id }) => copy.entriesIn(id))
+  const entries = (): FoundEntry[] => blocks.flatMap(({ id }) => copy.entriesIn(id))
   const before = entries()
   if (!move()) return false
   keepValues(copy, before)
@@ -159,7 +160,12 @@ function move(copy: WorkingCopy, entry: Entry, place: Place, other: Entry): bool
   return readingAlike(copy, copy.blocks.slice(Math.min(at, anchor), Math.max(at, anchor) + 2), moveOwn)
 }
 
-export function reorderEntries(copy: WorkingCopy, entry: Entry, place: Place, other: Entry): Refusal | null {
+export function reorderEntries(
+  copy: WorkingCopy,
+  entry: Entry,
+  place: Place,
+  other: Entry,
+): OperationRefusal | null {
   if (placedOf(entry) === undefined || placedOf(other) === undefined) return 'gone'
   if (entry.block.id === other.block.id && entry.kind === other.kind && entry.index === other.index)
     return null

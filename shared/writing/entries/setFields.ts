@@ -6,25 +6,25 @@ import { valueDecision } from '#shared/plan/decisions/parts.ts'
 import { correctionsOf, markerLength, overlap, parseField } from '#shared/reading/reader/entries.ts'
 import { isAllYear, monthPhrases } from '#shared/reading/reader/values.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { linesOf, writtenSpan } from './editEntry.ts'
+import { blockWithFieldLines, writtenSpan } from './editEntry.ts'
 import { entryMark } from '../fields/blockText.ts'
 import {
-  entriesOf,
+  entriesInText,
   type Entry,
   isDatedLine,
   newEntry,
   placedOf,
   readingOf,
-  withText,
+  entryWithText,
 } from '../fields/entry.ts'
-import { isGuessed } from '../fields/ownWords.ts'
-import { type Changes, type Rewrite, rewriteEntry } from '../fields/rewrite.ts'
+import { isGuessedValue } from '../fields/ownWords.ts'
+import { type ChangedWords, type Rewrite, rewriteEntry } from '../fields/rewrite.ts'
 import type { RewriteOptions } from '../fields/writeField.ts'
 import { monthsInWords } from '../fields/fieldWords.ts'
 import { moveToMonthRow } from '../schedule/monthRows.ts'
-import type { MoveItem, Refusal } from '../operations.ts'
+import type { MoveItem, OperationRefusal } from '../operations.ts'
 import { withRowInPlace } from '../schedule/rowOrder.ts'
-import { moveBlock } from '../schedule/schedule.ts'
+import { moveBlockToMonth } from '../schedule/schedule.ts'
 import type { WorkingCopy } from '../change/workingCopy.ts'
 import { foundAfter, langOfEntry, writeFields } from './writeFields.ts'
 
@@ -53,18 +53,19 @@ function losesRow(copy: WorkingCopy, { entry }: Rewrite): boolean {
 /** Unnumbered prose has a row only for its wording, so its new words are marked as an item. */
 function keepProseRow(copy: WorkingCopy, { entry }: Rewrite): void {
   const { span, block, isWordsOnly } = entry
-  const [line] = linesOf(copy, block.id)
+  const [line] = blockWithFieldLines(copy, block.id)
   const isProse = block.kind === 'paragraph' && markerLength(block.text) === 0
-  if (!span || !line || !isProse || isWordsOnly || entriesOf(entry).some((one) => overlap(one, span))) return
+  if (!span || !line || !isProse || isWordsOnly || entriesInText(entry).some((one) => overlap(one, span)))
+    return
   copy.apply({ type: 'mark', block: block.id, ...entryMark(writtenSpan(line, span), 'monthlyItem') })
 }
 
 export function setFields(
   copy: WorkingCopy,
   entry: Entry,
-  changes: Changes,
+  changes: ChangedWords,
   options: RewriteOptions,
-): Refusal | null {
+): OperationRefusal | null {
   if (changes.what?.trim() === '') return 'needsWhat'
   if (Object.keys(changes).length === 0 || moveToMonthRow(copy, entry, changes, options)) return null
   const result = withRowInPlace(copy, entry, changes.due, (now) => writeFields(copy, now, changes, options))
@@ -76,11 +77,11 @@ export function setFields(
   const entered = changes.target && foundAfter(copy, result.entry)
   if (entered) copy.answers.push({ about: entered, decisionFor: (now) => valueDecision(now, 'target') })
   const owners = readingOf(result.entry)?.owners ?? []
-  const former = isGuessed(entry, 'owners') ? [] : (readingOf(entry)?.owners ?? [])
+  const former = isGuessedValue(entry, 'owners') ? [] : (readingOf(entry)?.owners ?? [])
   copy.formerOwners.push(...former.filter((name) => !owners.includes(name)))
   if (changes.due !== undefined && isScheduled(entry)) {
     const reading = readingOf(result.entry)
-    moveBlock(
+    moveBlockToMonth(
       copy,
       id,
       monthsOfItem(copy, result, changes.due),
@@ -102,8 +103,8 @@ function timeOfMove(
   entry: Entry,
   { months, part, keepsSentence }: Omit<MoveItem, 'type' | 'entry'>,
   lang: Plan['lang'],
-): { changes: Changes; options: RewriteOptions } | null {
-  const placed = placedOf(withText({ ...entry, months }, entry.text))
+): { changes: ChangedWords; options: RewriteOptions } | null {
+  const placed = placedOf(entryWithText({ ...entry, months }, entry.text))
   const item = placed && 'months' in placed.reading ? placed.reading : undefined
   const isThere = item?.months.join() === months.join() && (part === undefined || item.part === part)
   const isCorrected = correctionsOf(entry.block.fix).some(({ field }) => field === 'due')
@@ -118,10 +119,10 @@ function timeOfMove(
   }
 }
 
-export function moveItem(copy: WorkingCopy, entry: Entry, move: MoveItem): Refusal | null {
+export function moveItem(copy: WorkingCopy, entry: Entry, move: MoveItem): OperationRefusal | null {
   const time = timeOfMove(entry, move, langOfEntry(copy, entry))
   if (time !== null) return setFields(copy, entry, time.changes, time.options)
-  moveBlock(copy, entry.block.id, move.months, move.part ?? null)
+  moveBlockToMonth(copy, entry.block.id, move.months, move.part ?? null)
   return null
 }
 
@@ -132,7 +133,7 @@ export function editsOfMove(
   months: readonly number[],
   lang: Plan['lang'],
 ): TextEdit[] {
-  const entry = withText(newEntry('monthlyItem', from), text)
+  const entry = entryWithText(newEntry('monthlyItem', from), text)
   const time = timeOfMove(entry, { months }, lang)
   return time === null ? [] : rewriteEntry(entry, time.changes, lang, time.options).edits
 }

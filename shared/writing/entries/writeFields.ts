@@ -4,22 +4,22 @@ import type { FieldName } from '#shared/plan/fields/fields.ts'
 import { packCorrections, removalOf, unpackCorrections } from '#shared/plan/decisions/correction.ts'
 import { valueDecision, withoutDropped } from '#shared/plan/decisions/parts.ts'
 import { correctionsOf, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
-import { editEntry, linesOf, rewriteCell, writtenSpan } from './editEntry.ts'
+import { editEntry, blockWithFieldLines, rewriteCell, writtenSpan } from './editEntry.ts'
 import { entryMark } from '../fields/blockText.ts'
-import { type Entry, ofKind, readingOf, sentenceOf } from '../fields/entry.ts'
-import { type Changes, type Rewrite, rewriteEntry } from '../fields/rewrite.ts'
+import { type Entry, ofKind, readingOf, sentenceSpanOf } from '../fields/entry.ts'
+import { type ChangedWords, type Rewrite, rewriteEntry } from '../fields/rewrite.ts'
 import type { RewriteOptions } from '../fields/writeField.ts'
 import { newAnswers } from '../fields/writeOwners.ts'
 import { differingFields, langFor, wordsOfValue } from '../fields/fieldWords.ts'
-import type { Found, WorkingCopy } from '../change/workingCopy.ts'
+import type { FoundEntry, WorkingCopy } from '../change/workingCopy.ts'
 
 export function langOfEntry({ first }: WorkingCopy, entry: Entry, what?: string): ReturnType<typeof langFor> {
-  const { start, end } = sentenceOf(entry)
+  const { start, end } = sentenceSpanOf(entry)
   return langFor(what ?? entry.text.slice(start, end), first.plan)
 }
 
 /** The block's stored corrections without those that the new values replace. */
-function remainingFix(entry: Entry, changes: Changes): string | null {
+function remainingFix(entry: Entry, changes: ChangedWords): string | null {
   const { block, index } = entry
   const said = ofKind(entry, entry.kind).map(({ reading }) => reading)
   const replaced = correctionsOf(block.fix, said).filter(
@@ -29,7 +29,7 @@ function remainingFix(entry: Entry, changes: Changes): string | null {
 }
 
 /** The entries down to the next heading. They may take their time from a paragraph or a heading above. */
-function entriesBelow(copy: WorkingCopy, { block, readAround }: Entry): Found[] {
+function entriesBelow(copy: WorkingCopy, { block, readAround }: Entry): FoundEntry[] {
   const later = readAround ? copy.blocks.slice(copy.indexOf(block.id) + 1) : []
   const end = later.findIndex(({ kind }) => kind === 'heading')
   return later.slice(0, end < 0 ? undefined : end).flatMap(({ id }) => copy.entriesIn(id))
@@ -48,7 +48,7 @@ function withAllSharers(copy: WorkingCopy, entry: Entry, { cells }: Rewrite): En
 export function writeFields(
   copy: WorkingCopy,
   entry: Entry,
-  changes: Changes,
+  changes: ChangedWords,
   options: RewriteOptions = {},
 ): Rewrite {
   const { id, kind, fix } = entry.block
@@ -66,7 +66,7 @@ export function writeFields(
   const { edits, marks } = result
   editEntry(copy, id, marks.length > 0 ? edits.slice(0, 1) : edits)
   if (marks.length > 0) {
-    const [line = entry.block] = linesOf(copy, id)
+    const [line = entry.block] = blockWithFieldLines(copy, id)
     for (const words of marks)
       copy.apply({ type: 'mark', block: id, ...entryMark(writtenSpan(line, words), words.kind) })
     editEntry(copy, id, edits.slice(1))
@@ -80,8 +80,8 @@ export function writeFields(
 }
 
 /** An entry that has just been written, without a new reading of the plan. */
-export function foundAfter(copy: WorkingCopy, entry: Entry): Found | undefined {
-  const [own, [line]] = [readingOf(entry), linesOf(copy, entry.block.id)]
+export function foundAfter(copy: WorkingCopy, entry: Entry): FoundEntry | undefined {
+  const [own, [line]] = [readingOf(entry), blockWithFieldLines(copy, entry.block.id)]
   if (own === undefined || line === undefined) return undefined
   const reading = { ...own, start: writtenSpan(line, quoteSpan(own)).start }
   return { reading, index: entry.index, since: copy.steps.length }
@@ -105,7 +105,7 @@ function noteOwners(copy: WorkingCopy, before: Entry, { entry }: Rewrite): void 
 /** Writes the fields in which an entry no longer has the values of `wanted`, as labelled fields. */
 export function restoreFields(
   copy: WorkingCopy,
-  now: Found,
+  now: FoundEntry,
   wanted: Reading,
   names: readonly FieldName[] = differingFields(wanted, now.reading),
 ): void {
@@ -117,8 +117,8 @@ export function restoreFields(
 }
 
 /** Gives these entries back the values that later steps took from them, as when the words that they shared are gone. */
-export function keepValues(copy: WorkingCopy, entries: readonly Found[]): void {
-  const isListed = ({ reading }: Found): boolean =>
+export function keepValues(copy: WorkingCopy, entries: readonly FoundEntry[]): void {
+  const isListed = ({ reading }: FoundEntry): boolean =>
     withoutDropped([reading], copy.first.front.decisions).length > 0
   // A rejected entry keeps only its budget, which may count as a cost.
   const kept = entries.filter((one) => isListed(one) || one.reading.amount)

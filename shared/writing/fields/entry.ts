@@ -11,7 +11,7 @@ import {
   type EntryKind,
   kindOf,
   NO_BLOCK_CONTEXT,
-  type Placed,
+  type PlacedEntry,
   type PlanText,
   readEntries,
   type Reading,
@@ -111,7 +111,7 @@ export function editBetween(before: string, after: string): TextEdit {
 }
 
 /** The entry with another text. Its block's marks, and the start of its field lines, move with their words. */
-export function withText(entry: Entry, text: string): Entry {
+export function entryWithText(entry: Entry, text: string): Entry {
   const { block, context, months } = entry
   const isMoved = block.kind === 'monthlyItem' && months.join() !== block.months?.join()
   // The same block and context keep their cached reading.
@@ -132,32 +132,32 @@ export function withText(entry: Entry, text: string): Entry {
 
 /** The entry after these edits, one after another, so that the marks between two of them stay. */
 export const withEdits = (entry: Entry, edits: readonly TextEdit[]): Entry =>
-  edits.reduce((one, edit) => withText(one, applyEdit(one.text, edit)), withText(entry, entry.text))
+  edits.reduce((one, edit) => entryWithText(one, applyEdit(one.text, edit)), entryWithText(entry, entry.text))
 
 /** All goals and items of the entry's text, without corrections. */
-export const entriesOf = memoizeWeak((entry: Entry): Placed[] => {
-  const { block, context } = withText(entry, entry.text)
+export const entriesInText = memoizeWeak((entry: Entry): PlacedEntry[] => {
+  const { block, context } = entryWithText(entry, entry.text)
   return readEntries(block, context).entries
 })
 
-const byKind = memoizeWeak((entries: readonly Placed[]) =>
+const byKind = memoizeWeak((entries: readonly PlacedEntry[]) =>
   Map.groupBy(entries, ({ reading }) => kindOf(reading)),
 )
 
 /** The goals or the items of the entry's text. */
-export const ofKind = (entry: Entry, kind: EntryKind): readonly Placed[] =>
-  byKind(entriesOf(entry)).get(kind) ?? []
+export const ofKind = (entry: Entry, kind: EntryKind): readonly PlacedEntry[] =>
+  byKind(entriesInText(entry)).get(kind) ?? []
 
-export const placedOf = (entry: Entry): Placed | undefined => ofKind(entry, entry.kind)[entry.index]
+export const placedOf = (entry: Entry): PlacedEntry | undefined => ofKind(entry, entry.kind)[entry.index]
 
 /** Another entry of the same text. */
-export function entryOf(entry: Entry, placed: Placed): Entry {
+export function siblingEntry(entry: Entry, placed: PlacedEntry): Entry {
   const kind = kindOf(placed.reading)
   return { ...entry, kind, index: ofKind(entry, kind).indexOf(placed) }
 }
 
 /** Whether a member has said that this entry of the text is none. It has no row, so it needs no fields. */
-export const isRejected = ({ decisions }: Entry, { reading }: Placed): boolean =>
+export const isRejected = ({ decisions }: Entry, { reading }: PlacedEntry): boolean =>
   withoutDropped([reading], decisions).length === 0
 
 export const readingOf = (entry: Entry): Reading | undefined => placedOf(entry)?.reading
@@ -178,7 +178,7 @@ export const isDatedLine = ({ block, context }: Entry): boolean =>
   block.kind === 'monthlyItem' && !block.months?.length && includesTimeCell(block.text, context.columns)
 
 /** What is to be done: the entry's words up to its tail. */
-export function sentenceOf(entry: Entry): Span {
+export function sentenceSpanOf(entry: Entry): Span {
   const { text } = entry
   const own = entry.span ?? (isWholeBlock(entry) ? taskInLine(entry) : placedOf(entry))
   const { start, end } = own ?? { start: 0, end: text.length }

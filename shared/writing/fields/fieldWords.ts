@@ -9,7 +9,7 @@ import {
   isDoubtful,
   kindOf,
   type Reading,
-  valuesIn,
+  fieldValuesIn,
 } from '#shared/reading/reader/entries.ts'
 import { formatAmount, formatDeadline, formatMonths } from '#shared/reading/render/notes.ts'
 
@@ -55,5 +55,5 @@ export const differingFields = (before: Reading, after: Reading): FieldName[] =>
       FIELDS_OF[kindOf(before)].includes(name) &&
       // Writing a doubtful sum as a budget would count it.
       !(name === 'budget' && isDoubtful(before)) &&
-      !hasValues(after, valuesIn(kindOf(before), name, before)),
+      !hasValues(after, fieldValuesIn(kindOf(before), name, before)),
   )

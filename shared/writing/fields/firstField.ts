@@ -2,19 +2,19 @@
 import { FIELD_LABELS, type LabelKey, scopedLabel } from '#shared/plan/fields/fieldLabels.ts'
 import { fieldInsertion } from '#shared/plan/fields/fieldEdits.ts'
 import { applyEdit, deletion, endOfWords, isOwnField, tailsIn } from '#shared/plan/fields/fields.ts'
-import { kindOf, overlap, type Placed } from '#shared/reading/reader/entries.ts'
+import { kindOf, overlap, type PlacedEntry } from '#shared/reading/reader/entries.ts'
 import { clausesOf, sentencesIn } from '#shared/reading/reader/text.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { entriesOf, type Entry, entryOf, withText, wordsOfField } from './entry.ts'
+import { entriesInText, type Entry, siblingEntry, entryWithText, wordsOfField } from './entry.ts'
 import { OWN_LABELS } from './labels.ts'
-import type { Wanted } from './ownWords.ts'
+import type { WantedField } from './ownWords.ts'
 import { changedOthers } from './readBack.ts'
 
 /** An entry after these edits of its text. */
-export type Step = { entry: Entry; edits: TextEdit[] }
+export type EditedEntry = { entry: Entry; edits: TextEdit[] }
 
 /** Adds the field after the first sentence or clause that then reads as an item. */
-export function firstField(entry: Entry, { name, words, lang }: Wanted): Step {
+export function firstField(entry: Entry, { name, words, lang }: WantedField): EditedEntry {
   const { span = { start: 0, end: entry.text.length }, ...prose } = entry
   const { text, kind } = entry
   const plain: LabelKey = name === 'due' ? 'date' : name
@@ -31,11 +31,11 @@ export function firstField(entry: Entry, { name, words, lang }: Wanted): Step {
       for (const label of labels) {
         const { fields = [] } = tails.find((tail) => tail.isBracketed && tail.start === sentence.end) ?? {}
         const edit = fieldInsertion(fields, sentence.end, { name, label, value: words })
-        const written = withText(prose, applyEdit(text, edit))
-        const item = entriesOf(written).findLast(
+        const written = entryWithText(prose, applyEdit(text, edit))
+        const item = entriesInText(written).findLast(
           (one) => kindOf(one.reading) === kind && overlap(one, sentence),
         )
-        const next = item && entryOf(written, item)
+        const next = item && siblingEntry(written, item)
         if (next && wordsOfField(next, name) === words && changedOthers(entry, next)?.length === 0)
           return { entry: next, edits: [edit] }
       }
@@ -45,15 +45,19 @@ export function firstField(entry: Entry, { name, words, lang }: Wanted): Step {
     label: FIELD_LABELS[lang][plain],
     value: words,
   })
-  return { entry: withText(entry, applyEdit(text, edit)), edits: [edit] }
+  return { entry: entryWithText(entry, applyEdit(text, edit)), edits: [edit] }
 }
 
 /** Undefined unless the field that is cleared is all that makes the entry. */
-export function withoutLastField(entry: Entry, { tails }: Placed, { name, words }: Wanted): Step | undefined {
+export function withoutLastField(
+  entry: Entry,
+  { tails }: PlacedEntry,
+  { name, words }: WantedField,
+): EditedEntry | undefined {
   const [field, other] = tails.flatMap(({ fields }) => fields)
   if (words !== '' || field?.name !== name || other) return undefined
   if (!isOwnField(entry.text, field) && field.scope?.kind !== 'monthlyItem') return undefined
   const edit = deletion(entry.text, field.start, field.to)
-  const prose = withText({ ...entry, index: -1 }, applyEdit(entry.text, edit))
+  const prose = entryWithText({ ...entry, index: -1 }, applyEdit(entry.text, edit))
   return changedOthers(entry, prose)?.length === 0 ? { entry: prose, edits: [edit] } : undefined
 }

@@ -10,32 +10,32 @@ import {
   withoutBracketedFields,
 } from '#shared/plan/fields/fields.ts'
 import {
-  COMMITMENT,
+  ENGLISH_COMMITMENT,
   isClock,
   kindOf,
   markerLength,
   matchesOf,
-  namesWork,
+  soundsLikeWork,
   overlap,
-  type Placed,
+  type PlacedEntry,
   sentenceAround,
   startsWithAction,
   wordsAt,
 } from '#shared/reading/reader/entries.ts'
 import { sentencesIn, type Span, toSimplified } from '#shared/reading/reader/text.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { entriesOf, type Entry, entryOf, isRejected, isWholeBlock, taskInLine } from './entry.ts'
-import { removal, replacements, type Wanted } from './ownWords.ts'
+import { entriesInText, type Entry, siblingEntry, isRejected, isWholeBlock, taskInLine } from './entry.ts'
+import { valueRemovalEdits, replacements, type WantedField } from './ownWords.ts'
 
 /** Edits to apply one after another. */
-export type Way = TextEdit[]
+export type EditSequence = TextEdit[]
 
 /** A value's closing punctuation would be its tail's. */
 const trimmed = (value: string): string =>
   value.replace(/(?:[\s。；;，,•]|(?<!\.\w)\.|(?<=[^–—-])[–—-]+)+$/u, '').trim()
 
 /** Words that a field holds whole. A line break, an unmatched bracket or a label's colon would end it early. */
-export function asOneValue({ name, words, lang }: Wanted): string {
+export function asOneValue({ name, words, lang }: WantedField): string {
   const isWhole = (value: string): boolean => {
     const text = `（${scopedLabel(name, { kind: 'goal', nth: null }, lang)}${value}）`
     const [field] = fieldsIn(text)
@@ -63,22 +63,22 @@ function isBalanced(words: string): boolean {
 const NEXT_CLAUSE = /[，；](?:[并並再]|同[时時])?|[并並]|[,;]? (?:and |then )+|; /gu
 
 /** 举办棋赛，并组织春游: where the first task of a prose row ends, if a later clause starts other work. */
-function endOfFirstTask(entry: Entry, own: Placed): number | undefined {
+function endOfFirstTask(entry: Entry, own: PlacedEntry): number | undefined {
   if (isWholeBlock(entry)) return undefined
   const { text } = entry.block
   const words = withoutBracketedFields(text).slice(own.start, sentenceAround(text, own).end)
   const link = matchesOf(words, NEXT_CLAUSE).find(({ start, end }) => {
     const [first, rest] = [words.slice(0, start), toSimplified(words.slice(end))]
     return (
-      (namesWork(first) || COMMITMENT.test(first)) &&
-      (startsWithAction(rest) || rest.search(COMMITMENT) === 0)
+      (soundsLikeWork(first) || ENGLISH_COMMITMENT.test(first)) &&
+      (startsWithAction(rest) || rest.search(ENGLISH_COMMITMENT) === 0)
     )
   })
   return link && own.start + link.start
 }
 
 /** Where a new tail can go: after the entry's sentence if no other work follows in it, or after its clause. */
-function tailPlaces(entry: Entry, own: Placed): number[] {
+function tailPlaces(entry: Entry, own: PlacedEntry): number[] {
   const { text } = entry.block
   // In a row of plain text, the tail belongs in the task's cell.
   const task = taskInLine(entry)
@@ -87,7 +87,7 @@ function tailPlaces(entry: Entry, own: Placed): number[] {
     own.end +
     (/^[^（(，,；;。]{0,40}[）)]|^ ?[（(][^（()）]*[）)]/u.exec(text.slice(own.end))?.[0].length ?? 0)
   const sentence = sentencesIn(text).find(({ end }) => end >= clause)?.end ?? clause
-  const isLast = entriesOf(entry).every(({ start }) => start < own.end || start >= sentence)
+  const isLast = entriesInText(entry).every(({ start }) => start < own.end || start >= sentence)
   // In 每月走访一次，并举办讲座 the rest gives the item no value, and may be a task that has no row.
   const endsWithClause =
     entry.kind === 'monthlyItem' &&
@@ -112,7 +112,7 @@ function placeAt(text: string, end: number): Place {
 }
 
 /** The entry's last tail, and then the places for a new one. With an annex, a field joins no tail that is printed. */
-function placesFor(entry: Entry, own: Placed): Place[] {
+function placesFor(entry: Entry, own: PlacedEntry): Place[] {
   const tails = own.tails.filter(({ isBracketed }) => isBracketed || entry.printing !== 'annex')
   const fields = tails.at(-1)?.fields ?? []
   return [
@@ -127,7 +127,7 @@ const isAllOf = (text: string, { start, end }: Span): boolean =>
   !/\p{L}/u.test(text.slice(markerLength(text), start) + withoutBracketedFields(text).slice(end))
 
 /** Adds a field under its usual label, or else under 本项…. */
-function additions(entry: Entry, own: Placed, { name, words, lang }: Wanted): TextEdit[] {
+function additions(entry: Entry, own: PlacedEntry, { name, words, lang }: WantedField): TextEdit[] {
   // 目标： would make one goal of the whole sentence.
   const isAllWords = !own.spans.target && isAllOf(entry.block.text, own)
   if (name === 'target' && !isWholeBlock(entry) && !isAllWords) return []
@@ -147,20 +147,20 @@ function additions(entry: Entry, own: Placed, { name, words, lang }: Wanted): Te
 }
 
 /** Gives the entries that share a labelled value with this one their own copy of it, from the last. */
-function copies(entry: Entry, own: Placed, wanted: Wanted): TextEdit[] {
+function copies(entry: Entry, own: PlacedEntry, wanted: WantedField): TextEdit[] {
   const spans = own.spans[wanted.name] ?? []
   const words = wordsAt(entry.text, spans)
-  const edits = entriesOf(entry)
+  const edits = entriesInText(entry)
     .filter((one) => one.end <= own.start && one.spans[wanted.name]?.[0]?.start === spans[0]?.start)
     .filter((one) => !isRejected(entry, one))
-    .flatMap((one) => additions(entryOf(entry, one), one, { ...wanted, words }).slice(0, 1))
+    .flatMap((one) => additions(siblingEntry(entry, one), one, { ...wanted, words }).slice(0, 1))
   return edits
     .filter((edit, at) => edits.findIndex(({ from }) => from === edit.from) === at)
     .toSorted((a, b) => b.from - a.from)
 }
 
 /** The ways to change or remove the entry's labelled field. A field that several entries share is divided. */
-export function changedLabels(entry: Entry, own: Placed, wanted: Wanted): Way[] {
+export function changedLabels(entry: Entry, own: PlacedEntry, wanted: WantedField): EditSequence[] {
   const { name, words } = wanted
   const spans = own.spans[name] ?? []
   const [span, ...roles] = spans
@@ -180,7 +180,7 @@ export function changedLabels(entry: Entry, own: Placed, wanted: Wanted): Way[] 
   // One name takes the place of several roles.
   if (roles.length > 0)
     ways.push([
-      ...roles.toReversed().flatMap((role) => removal(entry.text, role, name)),
+      ...roles.toReversed().flatMap((role) => valueRemovalEdits(entry.text, role, name)),
       ...replacements(entry.text, [span], wanted),
     ])
   const kept = copies(entry, own, wanted)
@@ -188,14 +188,14 @@ export function changedLabels(entry: Entry, own: Placed, wanted: Wanted): Way[] 
 }
 
 /** The ways to add a field, best first. The last is a scoped field, which the reader gives to this entry alone. */
-export function addedLabels(entry: Entry, own: Placed, wanted: Wanted): Way[] {
+export function addedLabels(entry: Entry, own: PlacedEntry, wanted: WantedField): EditSequence[] {
   const { name, words, lang } = wanted
   const { kind, block } = entry
   const scoped = ({ fields, end }: Place, nth: number | null = null): TextEdit =>
     fieldInsertion(fields, end, { name, label: scopedLabel(name, { kind, nth }, lang), value: words })
   const after = (at: number): Place =>
     placeAt(block.text, endOfWords(block.text.slice(0, at).replace(/[、和及与與]$/u, '')))
-  const alike = entriesOf(entry).filter((one) => kindOf(one.reading) === kind)
+  const alike = entriesInText(entry).filter((one) => kindOf(one.reading) === kind)
   const inner = alike.find(({ start }) => start > own.start && start < own.end)
   const before = alike.filter(({ start }) => start < own.end)
   const nth = before.filter((one) => overlap(one, before.at(-1) ?? own)).indexOf(own) + 1

@@ -9,11 +9,11 @@ import {
   overlap,
   parseField,
   type Reading,
-  valuesIn,
+  fieldValuesIn,
 } from '#shared/reading/reader/entries.ts'
 import type { Span } from '#shared/reading/reader/text.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'
-import { type Entry, isWholeBlock, placedOf, sentenceOf, wordsOfField } from './entry.ts'
+import { type Entry, isWholeBlock, placedOf, sentenceSpanOf, wordsOfField } from './entry.ts'
 import { monthsInWords, wordsOfValue } from './fieldWords.ts'
 import { isInDoubt } from './readBack.ts'
 import type { Renamed } from './rename.ts'
@@ -34,7 +34,7 @@ function wordsToKeep(entry: Entry, reading: Reading, name: FieldName, lang: Lang
   const isSameTime = (words: string | null): boolean =>
     hasValues(
       { ...emptyField(entry.kind, name), ...parseField(entry.kind, name, words ?? '', entry.context) },
-      valuesIn(entry.kind, name, reading),
+      fieldValuesIn(entry.kind, name, reading),
     )
   const months = 'task' in reading ? monthsInWords(reading.months, reading.part, lang) : value
   // 年终评优，12月20日前完成 has its month in other words than its day.
@@ -55,7 +55,7 @@ function changedValues(before: Entry, after: Entry, lang: Lang, title?: Span): V
   const changed = FIELDS_OF[before.kind].flatMap((name) => {
     const [words, [span]] = [wordsOfField(before, name), now.spans[name] ?? []]
     const isSame =
-      hasValues(now.reading, valuesIn(before.kind, name, old.reading)) &&
+      hasValues(now.reading, fieldValuesIn(before.kind, name, old.reading)) &&
       (name !== 'due' ||
         festivalOf(old.reading) === festivalOf(now.reading) ||
         hasField(old.reading, name)) &&
@@ -74,7 +74,7 @@ function changedValues(before: Entry, after: Entry, lang: Lang, title?: Span): V
 
 /** If a rename removes another entry, the renamed one inherits its owners and budget, unless the old name held them. */
 function inheritedValues(original: Entry, dropped: readonly Entry[], lang: Lang): Values {
-  const [own, old] = [placedOf(original), sentenceOf(original)]
+  const [own, old] = [placedOf(original), sentenceSpanOf(original)]
   const inherited = dropped.flatMap((entry) =>
     (['owners', 'budget'] as const).flatMap((name) => {
       const one = placedOf(entry)
@@ -110,11 +110,11 @@ export function othersLostValues(
   { others, added, title }: Renamed,
   lang: Lang,
 ): [Entry, Values][] {
-  const old = sentenceOf(original)
+  const old = sentenceSpanOf(original)
   return [
     ...others.map(({ before, now }): [Entry, Values] => [
       now,
-      changedValues(before, now, lang, overlap(sentenceOf(before), old) ? title : undefined),
+      changedValues(before, now, lang, overlap(sentenceSpanOf(before), old) ? title : undefined),
     ]),
     // A sum that the author did not touch must not count twice.
     ...added.map((entry): [Entry, Values] => [entry, { budget: '' }]),

@@ -14,17 +14,17 @@ import {
   overlap,
   parseField,
   PHRASES,
-  type Placed,
+  type PlacedEntry,
   sentenceAround,
   separatorFor,
 } from '#shared/reading/reader/entries.ts'
 import { ANY_YEAR, BODY_SUFFIX, namesIn, parseTime, placeDates } from '#shared/reading/reader/values.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { entriesOf, type Entry, placedOf } from './entry.ts'
+import { entriesInText, type Entry, placedOf } from './entry.ts'
 import { isInDoubt } from './readBack.ts'
 
 /** A field's new words. '' clears it. With `staysInPlace`, an item gets no other heading to give its month. */
-export type Wanted = { name: FieldName; words: string; lang: Plan['lang']; staysInPlace?: boolean }
+export type WantedField = { name: FieldName; words: string; lang: Plan['lang']; staysInPlace?: boolean }
 type Spans = NonNullable<FieldSpans['due']>
 
 /** 4月、5月: what an item's heading can say for it. */
@@ -36,7 +36,7 @@ export const ONLY_MONTHS = withFlags(
 const TIMES = /[\d一二两兩三四五六七八九十]{1,3}[次期场場回]|\b(?:once|twice|\w+ times)\b/giu
 
 /** Whether the sentence gives a count apart from its frequency's span. */
-function hasSeparateCount({ text }: Entry, own: Placed): boolean {
+function hasSeparateCount({ text }: Entry, own: PlacedEntry): boolean {
   const taken = [...Object.values(own.spans).flat(), ...own.tails]
   return matchesOf(maskQuoted(text.slice(own.start, own.end)), TIMES).some(({ start, end }) =>
     taken.every((other) => !overlap({ start: own.start + start, end: own.start + end }, other)),
@@ -44,7 +44,11 @@ function hasSeparateCount({ text }: Entry, own: Placed): boolean {
 }
 
 /** Deletes a value that stands by itself: under a label, as a whole clause or cell, or as the date that opens a sentence. */
-export function removal(text: string, { start, end, label }: Spans[number], name: FieldName): TextEdit[] {
+export function valueRemovalEdits(
+  text: string,
+  { start, end, label }: Spans[number],
+  name: FieldName,
+): TextEdit[] {
   const [before, after] = [text.slice(Math.max(0, start - 2), start), text.slice(end, end + 2)]
   if (/[|\t] ?$/u.test(before) && /^ ?[|\t]/u.test(after))
     return [{ from: label ?? start, to: end, text: '' }]
@@ -59,11 +63,11 @@ export function removal(text: string, { start, end, label }: Spans[number], name
 }
 
 /** Replaces the one span whose words the author changed, so that every role keeps its label. */
-export function replacements(text: string, spans: Spans, { name, words }: Wanted): TextEdit[] {
+export function replacements(text: string, spans: Spans, { name, words }: WantedField): TextEdit[] {
   const separator = separatorFor(text)
   const pieces = spans.map(({ start, end }) => text.slice(start, end))
   return spans.flatMap((span, at) => {
-    if (words === pieces.toSpliced(at, 1).join(separator)) return removal(text, span, name)
+    if (words === pieces.toSpliced(at, 1).join(separator)) return valueRemovalEdits(text, span, name)
     const head = [...pieces.slice(0, at), ''].join(separator)
     const rest = ['', ...pieces.slice(at + 1)].join(separator)
     const own = words.slice(head.length, words.length - rest.length)
@@ -75,9 +79,9 @@ export function replacements(text: string, spans: Spans, { name, words }: Wanted
 }
 
 /** 每月开会，定在每月最后一个周五: whether the sentence says more about the frequency than its span. */
-function isRestated(entry: Entry, own: Placed, span: Span): boolean {
+function isRestated(entry: Entry, own: PlacedEntry, span: Span): boolean {
   const { start, end } = sentenceAround(entry.text, own)
-  const shown = entriesOf(entry).flatMap(({ spans }) => spans.frequency ?? [])
+  const shown = entriesInText(entry).flatMap(({ spans }) => spans.frequency ?? [])
   const read = ('recurrence' in own.reading && own.reading.recurrence?.text) || ''
   return (
     // 每年六月 is one phrase.
@@ -92,7 +96,7 @@ function isRestated(entry: Entry, own: Placed, span: Span): boolean {
 const hasDay = (date: string): boolean => /\b\d{1,2}(?!\d)/u.test(date)
 
 /** Whether the sentence still holds with the new words in the span: not "on April", nor 每月两次召开一次. */
-function fits(entry: Entry, own: Placed, span: Span, { name, words }: Wanted): boolean {
+function fits(entry: Entry, own: PlacedEntry, span: Span, { name, words }: WantedField): boolean {
   const after = entry.text.slice(span.end, span.end + 4)
   if (name === 'frequency') {
     // In 每月一次小活动 the count belongs to the noun.
@@ -118,11 +122,11 @@ function fits(entry: Entry, own: Placed, span: Span, { name, words }: Wanted): b
 }
 
 /** 原定6月5日，现改于6月19日: whether the sentence has the new time, or a day of it, in other words than the span's. */
-function isStatedElsewhere(entry: Entry, own: Placed, span: Span, words: string): boolean {
+function isStatedElsewhere(entry: Entry, own: PlacedEntry, span: Span, words: string): boolean {
   const daysOf = (time: string): DaySpan[] | null =>
     placeDates(parseTime(time, entry.context)?.dates ?? [], ANY_YEAR)
   const wanted = daysOf(words)
-  const later = entriesOf(entry).flatMap(({ start }) => (start >= own.end ? start : []))
+  const later = entriesInText(entry).flatMap(({ start }) => (start >= own.end ? start : []))
   const to = Math.min(sentenceAround(entry.text, own).end, ...later)
   const sentence = withoutBracketedFields(entry.text).slice(own.start, to)
   return PHRASES.due(sentence).some(({ start, end }) => {
@@ -138,7 +142,7 @@ const TIME_OF_YEAR =
   /^(?:(?:年[终終中]|[岁歲]末)(?![前后後之时時])\p{Script=Han}|(?:year-end|end-of-year|mid-year) [a-z])/iu
 
 /** 教师节 in 教师节慰问 dates the work, but is also part of its name. */
-function namesOccasion({ text }: Entry, { reading }: Placed, { start, end }: Span): boolean {
+function namesOccasion({ text }: Entry, { reading }: PlacedEntry, { start, end }: Span): boolean {
   const words = text.slice(start, end)
   const festival = 'festival' in reading ? reading.festival : null
   return (
@@ -149,7 +153,7 @@ function namesOccasion({ text }: Entry, { reading }: Placed, { start, end }: Spa
 }
 
 /** 9日 under a month's heading: the day has words, though the month has none. */
-function daySpan({ text }: Entry, { reading: { time }, start, end }: Placed): Spans {
+function daySpan({ text }: Entry, { reading: { time }, start, end }: PlacedEntry): Spans {
   const at = time ? text.slice(start, end).indexOf(time) : -1
   return time && at >= 0 ? [{ start: start + at, end: start + at + time.length }] : []
 }
@@ -166,7 +170,7 @@ function withPreposition(text: string, { start, end }: Span, words: string): Tex
 }
 
 /** Whether the reader only guessed that these words are the value, so that replacing them might falsify the sentence. */
-export function isGuessed(entry: Entry, name: FieldName): boolean {
+export function isGuessedValue(entry: Entry, name: FieldName): boolean {
   const own = placedOf(entry)
   const [span] = own?.spans[name] ?? []
   if (own === undefined || span?.label !== undefined) return false
@@ -178,12 +182,12 @@ export function isGuessed(entry: Entry, name: FieldName): boolean {
 }
 
 /** The edits that give a value of the sentence new words, without breaking the sentence. */
-export function editsInSentence(entry: Entry, own: Placed, wanted: Wanted): TextEdit[] {
+export function editsInSentence(entry: Entry, own: PlacedEntry, wanted: WantedField): TextEdit[] {
   const { name, words } = wanted
   const said = parseField(entry.kind, name, words)
   const spans = own.spans[name] ?? (name === 'due' && said?.months && said.time ? daySpan(entry, own) : [])
   const [span] = spans
-  if (span === undefined || span.label !== undefined || isGuessed(entry, name)) return []
+  if (span === undefined || span.label !== undefined || isGuessedValue(entry, name)) return []
   if (name === 'due' && (namesOccasion(entry, own, span) || isStatedElsewhere(entry, own, span, words)))
     return []
   // Under another heading, the sentence's day may lie in the new month already.
@@ -213,12 +217,12 @@ function standsAlone(text: string, span: Span, name: FieldName): boolean {
 }
 
 /** Dev is organising (Owner: Dev): replaces a labelled field's `old` words where the entry's sentences repeat them. */
-export function editsOfRepeat(entry: Entry, own: Placed, wanted: Wanted, old: string): TextEdit[] {
+export function editsOfRepeat(entry: Entry, own: PlacedEntry, wanted: WantedField, old: string): TextEdit[] {
   // One name stands for one, and "Gemma and Raj are responsible" says the new value already.
   const names = wanted.name === 'owners' ? [wanted.words, old].map(namesIn) : []
   if (names[0]?.length !== names[1]?.length) return []
   const { start } = entry.block.kind === 'monthlyItem' ? own : sentenceAround(entry.text, own)
-  const next = entriesOf(entry)
+  const next = entriesInText(entry)
     .filter((one) => one.start >= own.end)
     .map((one) => sentenceAround(entry.text, one).start)
   const end = Math.max(own.end, Math.min(entry.block.text.length, ...next))

@@ -1,5 +1,5 @@
 /** Reads an edit back: it must give the new value, and leave the rest alone. */
-import { type FieldName, isBlank } from '#shared/plan/fields/fields.ts'
+import { type FieldName, isBlankValue } from '#shared/plan/fields/fields.ts'
 import { isSameBudget } from '#shared/reading/reader/sums.ts'
 import {
   doubtedField,
@@ -7,30 +7,40 @@ import {
   hasField,
   hasValues,
   isClock,
-  isPending,
+  saysPending,
   kindOf,
   parseField,
-  type Placed,
+  type PlacedEntry,
   readBlock,
   type Reading,
-  valuesIn,
+  fieldValuesIn,
 } from '#shared/reading/reader/entries.ts'
-import { entriesOf, type Entry, entryOf, placedOf, readingOf, withText, wordsOfField } from './entry.ts'
+import {
+  entriesInText,
+  type Entry,
+  siblingEntry,
+  placedOf,
+  readingOf,
+  entryWithText,
+  wordsOfField,
+} from './entry.ts'
 import { rereadCells, wordsInRow } from './row.ts'
 
 const sameField = (name: FieldName, before: Reading, after: Reading): boolean =>
-  hasValues(after, valuesIn(kindOf(before), name, before)) && before.words?.[name] === after.words?.[name]
+  hasValues(after, fieldValuesIn(kindOf(before), name, before)) &&
+  before.words?.[name] === after.words?.[name]
 
-const othersIn = (entry: Entry): Placed[] =>
-  entriesOf(entry)
+const othersIn = (entry: Entry): PlacedEntry[] =>
+  entriesInText(entry)
     .filter((one) => one !== placedOf(entry))
     .toSorted((a, b) => kindOf(a.reading).localeCompare(kindOf(b.reading)))
 
-const kindsOf = (entries: readonly Placed[]): string => entries.map(({ reading }) => kindOf(reading)).join()
+const kindsOf = (entries: readonly PlacedEntry[]): string =>
+  entries.map(({ reading }) => kindOf(reading)).join()
 
 /** How many of a text's budgets the total counts. One that overlapping entries share counts once. */
 export function budgetCount(entry: Entry): number {
-  const priced = entriesOf(entry).flatMap(({ reading }) => (reading.amount ? reading : []))
+  const priced = entriesInText(entry).flatMap(({ reading }) => (reading.amount ? reading : []))
   return priced.filter((one, at) => !priced.slice(0, at).some((other) => isSameBudget(one, other))).length
 }
 
@@ -46,7 +56,7 @@ function changesBlocksBelow(before: Entry, after: Entry, name: FieldName | undef
     JSON.stringify(readings.filter((one) => one.block !== block.id))
   return (
     below(old) !== below(now) ||
-    now.filter((one) => one.block === block.id).length !== entriesOf(after).length
+    now.filter((one) => one.block === block.id).length !== entriesInText(after).length
   )
 }
 
@@ -68,7 +78,7 @@ export function changedOthers(before: Entry, after: Entry, only?: FieldName): En
       )
       // 经费：待定 makes an item undecided.
       if (only && changed.some((name) => name !== only && name !== 'status')) return null
-      if (changed.length > 0) others.push(entryOf(later, one))
+      if (changed.length > 0) others.push(siblingEntry(later, one))
     }
   }
   return others
@@ -81,7 +91,7 @@ function keepsOtherFields(before: Entry, after: Entry, name: FieldName, words: s
   const follows = (other: FieldName): boolean =>
     // 经费：待定 makes an item undecided, and 每周五下午4:20 is a time too.
     (other === 'status' &&
-      ([words, oldWords].some(isPending) || isPending(before.text) !== isPending(after.text))) ||
+      ([words, oldWords].some(saysPending) || saysPending(before.text) !== saysPending(after.text))) ||
     (other === 'due' && name === 'frequency' && old.words?.due === now.words?.due) ||
     (other === 'frequency' && 'recurrence' in (parseField(after.kind, name, words, after.context) ?? {}))
   return FIELDS_OF[after.kind].every(
@@ -90,7 +100,7 @@ function keepsOtherFields(before: Entry, after: Entry, name: FieldName, words: s
 }
 
 /** Whether the entry has the value of these words, wherever it takes it from. */
-export function hasWords(entry: Entry, name: FieldName, words: string): boolean {
+export function hasValueOfWords(entry: Entry, name: FieldName, words: string): boolean {
   const reading = readingOf(entry)
   if (reading === undefined) return false
   const said = parseField(entry.kind, name, words, entry.context)
@@ -107,13 +117,13 @@ export function hasWords(entry: Entry, name: FieldName, words: string): boolean 
 
 /** Whether the reader would ask about this field, and leave a budget out of the total. */
 export function isInDoubt(entry: Entry, name: FieldName): boolean {
-  const { block, context } = withText(entry, entry.text)
+  const { block, context } = entryWithText(entry, entry.text)
   const { goals, monthly } = readBlock({ ...block, fix: null }, context)
   return doubtedField((entry.kind === 'goal' ? goals : monthly)[entry.index]) === name
 }
 
 export const isWrittenInRow = (before: Entry, after: Entry, name: FieldName, words: string): boolean =>
-  hasWords(after, name, words) && keepsOtherFields(before, after, name, words)
+  hasValueOfWords(after, name, words) && keepsOtherFields(before, after, name, words)
 
 /** Whether the entry now has these words and their value in the field, and its other fields as before. */
 export function isWritten(before: Entry, after: Entry, name: FieldName, words: string): boolean {
@@ -126,7 +136,7 @@ export function isWritten(before: Entry, after: Entry, name: FieldName, words: s
   if (words === '') {
     // A lunar festival would get its month again from the plan's period.
     const isDatedLater = name === 'due' && 'festival' in now.reading && now.reading.festival !== null
-    return !hasField(now.reading, name) && !isDatedLater && isBlank(now.reading.words?.[name] ?? '')
+    return !hasField(now.reading, name) && !isDatedLater && isBlankValue(now.reading.words?.[name] ?? '')
   }
   // The heading gives the month, and a day that the sentence had for that month is now read.
   const isUnderHeading =
@@ -136,7 +146,8 @@ export function isWritten(before: Entry, after: Entry, name: FieldName, words: s
     (span === undefined || (!time && before.months.join() !== after.months.join()))
   if (span === undefined || isUnderHeading) return isUnderHeading
   const shown = wordsOfField(after, name) ?? ''
-  if (span.label !== undefined) return shown === words && (!isBlank(words) || !hasField(now.reading, name))
+  if (span.label !== undefined)
+    return shown === words && (!isBlankValue(words) || !hasField(now.reading, name))
   // The sentence's own "by", and a budget's working, are outside the span.
   const isWhole =
     shown === words ||

@@ -10,7 +10,7 @@ import {
   kindOf,
   markerLength,
   overlap,
-  type Placed,
+  type PlacedEntry,
   sentenceAround,
 } from '#shared/reading/reader/entries.ts'
 import { overlapping, type Span } from '#shared/reading/reader/text.ts'
@@ -18,15 +18,15 @@ import type { TextEdit } from '#shared/text/punctuation.ts'
 import { entryMark, spanAfter, withMark } from './blockText.ts'
 import {
   editBetween,
-  entriesOf,
+  entriesInText,
   type Entry,
-  entryOf,
+  siblingEntry,
   isRejected,
   isWholeBlock,
   ofKind,
   placedOf,
   readingOf,
-  sentenceOf,
+  sentenceSpanOf,
   withEdits,
 } from './entry.ts'
 
@@ -52,7 +52,7 @@ const withMarks = (entry: Entry, marks: readonly MarkedWords[]): Entry => ({
   block: marks.map((words) => entryMark(words, words.kind)).reduce(withMark, entry.block),
 })
 
-const wordsOf = (one: Placed, edit: TextEdit): MarkedWords => ({
+const wordsOf = (one: PlacedEntry, edit: TextEdit): MarkedWords => ({
   ...spanAfter(one, edit),
   kind: kindOf(one.reading),
 })
@@ -60,22 +60,22 @@ const wordsOf = (one: Placed, edit: TextEdit): MarkedWords => ({
 const hasEntry = (entry: Entry, { kind, start, end }: MarkedWords): boolean =>
   ofKind(entry, kind).some((one) => one.start === start && one.end === end)
 
-const alikeIn = (entry: Entry, words: Span): Placed[] =>
+const alikeIn = (entry: Entry, words: Span): PlacedEntry[] =>
   ofKind(entry, entry.kind).filter((one) => overlap(one, words))
 
 /** The entries outside the new words that the rules did not find before. */
-function newcomers(entry: Entry, next: Entry, title: Span, edit: TextEdit): Placed[] {
-  const known = entriesOf(entry)
+function newcomers(entry: Entry, next: Entry, title: Span, edit: TextEdit): PlacedEntry[] {
+  const known = entriesInText(entry)
     .filter((old) => old !== placedOf(entry))
     .map((old) => wordsOf(old, edit))
-  return entriesOf(next).filter(
+  return entriesInText(next).filter(
     (one) =>
       !overlap(one, title) && overlapping(known, one).every(({ kind }) => kind !== kindOf(one.reading)),
   )
 }
 
 /** Where the labels of these entries' values start. */
-const labelsOf = (entries: readonly Placed[]): number[] =>
+const labelsOf = (entries: readonly PlacedEntry[]): number[] =>
   entries.flatMap(({ spans }) =>
     Object.values(spans).flatMap((all) => all.flatMap(({ label }) => label ?? [])),
   )
@@ -84,11 +84,11 @@ const isSameRoutine = (one: FieldValues, other: FieldValues = {}): boolean =>
   Boolean(one.recurrence) && one.recurrence?.every === other.recurrence?.every
 
 function marksFor(entry: Entry, next: Entry, title: Span, edit: TextEdit): MarkedWords[] {
-  const old = sentenceOf(entry)
-  const neighbours = entriesOf(entry)
+  const old = sentenceSpanOf(entry)
+  const neighbours = entriesInText(entry)
     .filter((one) => !overlap(one, old) && !isRejected(entry, one))
     .map((one) => wordsOf(one, edit))
-  const found = alikeIn(next, title).map((one) => sentenceOf(entryOf(next, one)))
+  const found = alikeIn(next, title).map((one) => sentenceSpanOf(siblingEntry(next, one)))
   // Several items can have the same words, as in 上半年和下半年各办一场.
   const isReadAlike =
     found.length === alikeIn(entry, old).length &&
@@ -113,28 +113,28 @@ function marksFor(entry: Entry, next: Entry, title: Span, edit: TextEdit): Marke
   const own = { ...words, end: Math.max(words.end, ...later.map(({ end }) => end)) }
   const marked = withMarks(next, [own])
   // A mark would replace an entry that the rules still find in the same words.
-  if (isReadAlike && entriesOf(marked).length < entriesOf(next).length) return []
+  if (isReadAlike && entriesInText(marked).length < entriesInText(next).length) return []
   return [own, ...neighbours.filter((one) => !hasEntry(marked, one))]
 }
 
 /** Pairs each entry with the one that has most of its words after the edit. The entries outside the old words choose first. */
 function successors(
   entry: Entry,
-  own: Placed,
+  own: PlacedEntry,
   next: Entry,
   title: Span,
   edit: TextEdit,
-): Map<Placed, Placed> {
-  const pairs = new Map<Placed, Placed>()
-  const left = new Set(entriesOf(next))
-  const rankOf = (one: Placed): number => (one === own ? 1 : overlap(one, own) ? 2 : 0)
-  for (const one of entriesOf(entry).toSorted((a, b) => rankOf(a) - rankOf(b))) {
+): Map<PlacedEntry, PlacedEntry> {
+  const pairs = new Map<PlacedEntry, PlacedEntry>()
+  const left = new Set(entriesInText(next))
+  const rankOf = (one: PlacedEntry): number => (one === own ? 1 : overlap(one, own) ? 2 : 0)
+  for (const one of entriesInText(entry).toSorted((a, b) => rankOf(a) - rankOf(b))) {
     const words = one === own ? title : spanAfter(one, edit)
     const shareOf = ({ start, end }: Span): number =>
       (Math.min(end, words.end) - Math.max(start, words.start)) /
       (Math.max(end, words.end) - Math.min(start, words.start))
-    const { index } = entryOf(entry, one)
-    const distanceOf = (other: Placed): number => Math.abs(entryOf(next, other).index - index)
+    const { index } = siblingEntry(entry, one)
+    const distanceOf = (other: PlacedEntry): number => Math.abs(siblingEntry(next, other).index - index)
     const [best] = overlapping(ofKind(next, kindOf(one.reading)), words)
       .filter((other) => left.has(other))
       .toSorted((a, b) => shareOf(b) - shareOf(a) || distanceOf(a) - distanceOf(b))
@@ -146,8 +146,13 @@ function successors(
 }
 
 /** Deletes the labelled fields that only dropped entries had, because another entry would take them. */
-function withoutFieldsOf(entry: Entry, dropped: readonly Placed[], next: Entry, edit: TextEdit): TextEdit[] {
-  const kept = labelsOf(entriesOf(entry).filter((one) => !dropped.includes(one)))
+function withoutFieldsOf(
+  entry: Entry,
+  dropped: readonly PlacedEntry[],
+  next: Entry,
+  edit: TextEdit,
+): TextEdit[] {
+  const kept = labelsOf(entriesInText(entry).filter((one) => !dropped.includes(one)))
   const starts = labelsOf(dropped)
     .filter((start) => !kept.includes(start))
     .map((start) => spanAfter({ start, end: start + 1 }, edit).start)
@@ -174,7 +179,7 @@ function unpairedBrackets(text: string): { head: number; tail: number } {
 /** The words that a new title replaces. An aside that goes on outside the sentence stays whole. */
 function replacedBy(entry: Entry, words: string): Span {
   const { text } = entry
-  const { start, end } = sentenceOf(entry)
+  const { start, end } = sentenceSpanOf(entry)
   const [old, now] = [unpairedBrackets(text.slice(start, end)), unpairedBrackets(words)]
   const isOpened = unpairedBrackets(text.slice(0, start)).tail < start && now.head === 0
   const isClosed = unpairedBrackets(text.slice(end)).head > 0 && now.tail === words.length
@@ -206,16 +211,16 @@ export function rename(entry: Entry, words: string, mayMark: boolean): Renamed {
   const marks = mayMark && !isWholeBlock(entry) ? marksFor(entry, edited, title, edit) : []
   const marked = withMarks(edited, marks)
   const pairs = successors(entry, own, marked, title, edit)
-  const rest = entriesOf(entry).filter((one) => one !== own && !isRejected(entry, one))
+  const rest = entriesInText(entry).filter((one) => one !== own && !isRejected(entry, one))
   const dropped = [own, ...rest].filter((one) => !pairs.has(one))
   const deletions = withoutFieldsOf(entry, dropped, marked, edit)
   const next = withEdits(marked, deletions)
-  const inNext = (one: Placed): Entry => ({
+  const inNext = (one: PlacedEntry): Entry => ({
     ...next,
     kind: kindOf(one.reading),
-    index: entryOf(marked, one).index,
+    index: siblingEntry(marked, one).index,
   })
-  const successorOf = (one: Placed): Entry | undefined => {
+  const successorOf = (one: PlacedEntry): Entry | undefined => {
     const now = pairs.get(one)
     return now && inNext(now)
   }
@@ -226,9 +231,9 @@ export function rename(entry: Entry, words: string, mayMark: boolean): Renamed {
     title,
     others: rest.flatMap((one) => {
       const now = successorOf(one)
-      return now ? { before: entryOf(entry, one), now } : []
+      return now ? { before: siblingEntry(entry, one), now } : []
     }),
-    dropped: dropped.map((one) => entryOf(entry, one)),
+    dropped: dropped.map((one) => siblingEntry(entry, one)),
     added: newcomers(entry, marked, title, edit).map(inNext),
   }
 }

@@ -1,10 +1,10 @@
 /** Gives an entry another sentence and new fields. No other entry changes, unless it has the same words or budget. */
-import { type FieldName, isBlank } from '#shared/plan/fields/fields.ts'
+import { type FieldName, isBlankValue } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { FIELDS_OF, kindOf, type Reading, valuesIn } from '#shared/reading/reader/entries.ts'
+import { FIELDS_OF, kindOf, type Reading, fieldValuesIn } from '#shared/reading/reader/entries.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { entriesOf, type Entry, placedOf, readingOf, withEdits, wordsOfField } from './entry.ts'
-import { type Changes, eventEdits } from './event.ts'
+import { entriesInText, type Entry, placedOf, readingOf, withEdits, wordsOfField } from './entry.ts'
+import { type ChangedWords, eventEdits } from './event.ts'
 import { asOneValue } from './labels.ts'
 import { festivalOf, othersLostValues, ownLostValues } from './lostValues.ts'
 import { budgetCount, isInDoubt } from './readBack.ts'
@@ -20,7 +20,7 @@ import {
 } from './writeField.ts'
 import { writeOwners } from './writeOwners.ts'
 
-export type { Changes }
+export type { ChangedWords }
 
 export type Rewrite = {
   /** The entry with its new text. An item block belongs under the heading of its `months`. */
@@ -42,7 +42,7 @@ export type Rewrite = {
 
 function withChanges(
   original: Entry,
-  changes: Changes,
+  changes: ChangedWords,
   lang: Plan['lang'],
   options: RewriteOptions,
   renamed?: Renamed,
@@ -59,9 +59,9 @@ function withChanges(
     const typed = changes[name] ?? lost[name]
     if (typed === undefined) continue
     const value = entry.printing === 'typed' ? inPrint(entry, { name, words: typed, lang }).words : typed
-    const words = isBlank(value) ? '' : asOneValue({ name, words: value, lang })
+    const words = isBlankValue(value) ? '' : asOneValue({ name, words: value, lang })
     const shown = wordsOfField(entry, name)
-    const isSame = shown !== null && words === (isBlank(shown) ? '' : shown)
+    const isSame = shown !== null && words === (isBlankValue(shown) ? '' : shown)
     // Entering the same words confirms them if they are in doubt, and moves an item that is under another month.
     const isMoved = isMovedBy(entry, name, words)
     if ((isSame && !isMoved && !isInDoubt(entry, name)) || (entry.span && words === '')) continue
@@ -97,16 +97,16 @@ function withChanges(
 const rowsOf = (entry: Entry, withTitles: boolean): string =>
   JSON.stringify([
     budgetCount(entry),
-    entriesOf(entry).map(({ reading }) => [
+    entriesInText(entry).map(({ reading }) => [
       withTitles && reading.title,
       festivalOf(reading),
-      FIELDS_OF[kindOf(reading)].map((name) => valuesIn(kindOf(reading), name, reading)),
+      FIELDS_OF[kindOf(reading)].map((name) => fieldValuesIn(kindOf(reading), name, reading)),
     ]),
   ])
 
 export function rewriteEntry(
   original: Entry,
-  changes: Changes,
+  changes: ChangedWords,
   lang: Plan['lang'],
   options: RewriteOptions = {},
 ): Rewrite {

@@ -2,30 +2,36 @@
  * Sets a field by writing words: where its value stands in the sentence or the row, or else in a labelled field. Each
  * edit is read back, and the first that gives the value and leaves every other entry alone is taken.
  */
-import { applyEdit, BLANK, type FieldName, isBlank, withoutLabelled } from '#shared/plan/fields/fields.ts'
+import {
+  applyEdit,
+  BLANK_VALUE,
+  type FieldName,
+  isBlankValue,
+  withoutLabelled,
+} from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { isSameBudget } from '#shared/reading/reader/sums.ts'
-import { FIELDS_OF, parseField, type Placed } from '#shared/reading/reader/entries.ts'
+import { FIELDS_OF, parseField, type PlacedEntry } from '#shared/reading/reader/entries.ts'
 import { isAllYear } from '#shared/reading/reader/values.ts'
 import { printedBudget } from '#shared/reading/render/budgetWords.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import {
-  entriesOf,
+  entriesInText,
   type Entry,
-  entryOf,
+  siblingEntry,
   isDatedLine,
   isRejected,
   placedOf,
   withEdits,
-  withText,
+  entryWithText,
   wordsOfField,
 } from './entry.ts'
-import { firstField, type Step, withoutLastField } from './firstField.ts'
-import { addedLabels, changedLabels, type Way } from './labels.ts'
+import { firstField, type EditedEntry, withoutLastField } from './firstField.ts'
+import { addedLabels, changedLabels, type EditSequence } from './labels.ts'
 import type { Values } from './lostValues.ts'
-import { editsInSentence, editsOfRepeat, ONLY_MONTHS, type Wanted } from './ownWords.ts'
-import { changedOthers, hasWords, isInDoubt, isWritten, isWrittenInRow } from './readBack.ts'
+import { editsInSentence, editsOfRepeat, ONLY_MONTHS, type WantedField } from './ownWords.ts'
+import { changedOthers, hasValueOfWords, isInDoubt, isWritten, isWrittenInRow } from './readBack.ts'
 import { editsInLine, hasUnreadTime, waysInRow, wordsInRow } from './row.ts'
 
 export type RewriteOptions = {
@@ -40,9 +46,9 @@ export type RewriteOptions = {
 }
 
 /** The months of the heading under which an item block belongs with its new time. */
-function monthsFor(entry: Entry, { name, words }: Pick<Wanted, 'name' | 'words'>): readonly number[] {
+function monthsFor(entry: Entry, { name, words }: Pick<WantedField, 'name' | 'words'>): readonly number[] {
   if (name !== 'due' || entry.kind !== 'monthlyItem' || isDatedLine(entry)) return entry.months
-  if (isBlank(words) || isAllYear(words)) return []
+  if (isBlankValue(words) || isAllYear(words)) return []
   return parseField(entry.kind, name, words, entry.context)?.months ?? entry.months
 }
 
@@ -50,7 +56,7 @@ function monthsFor(entry: Entry, { name, words }: Pick<Wanted, 'name' | 'words'>
 export const isMovedBy = (entry: Entry, name: FieldName, words: string): boolean =>
   entry.block.kind === 'monthlyItem' && monthsFor(entry, { name, words }).join() !== entry.months.join()
 
-const stepOf = (entry: Entry, wanted: Wanted, edits: Way): Step => ({
+const stepOf = (entry: Entry, wanted: WantedField, edits: EditSequence): EditedEntry => ({
   entry: withEdits({ ...entry, months: monthsFor(entry, wanted) }, edits),
   edits,
 })
@@ -58,10 +64,10 @@ const stepOf = (entry: Entry, wanted: Wanted, edits: Way): Step => ({
 /** The first way that reads back right. They are read one by one, because the first is usually taken. */
 function firstRight(
   entry: Entry,
-  wanted: Wanted,
-  ways: readonly Way[],
+  wanted: WantedField,
+  ways: readonly EditSequence[],
   mayChange: (other: Entry) => boolean = () => false,
-): Step | undefined {
+): EditedEntry | undefined {
   // What an item's words take from its heading moves with them.
   const moved = monthsFor(entry, wanted) === entry.months ? entry : stepOf(entry, wanted, []).entry
   for (const way of ways) {
@@ -75,15 +81,15 @@ function firstRight(
 /** Writes the value in another cell of the entry's row, or leaves the row as it is if that has it already. */
 function inRow(
   entry: Entry,
-  { name, words }: Wanted,
+  { name, words }: WantedField,
   mayChange: (other: Entry) => boolean,
-): Step | undefined {
-  const isRight = ({ entry: next }: Step): boolean =>
+): EditedEntry | undefined {
+  const isRight = ({ entry: next }: EditedEntry): boolean =>
     isWrittenInRow(entry, next, name, words) && (changedOthers(entry, next, name)?.every(mayChange) ?? false)
   for (const next of waysInRow(entry, name, words))
     if (isRight({ entry: next, edits: [] })) return { entry: next, edits: [] }
   return editsInLine(entry, name, words)
-    .map((edit) => ({ entry: withText(entry, applyEdit(entry.text, edit)), edits: [edit] }))
+    .map((edit) => ({ entry: entryWithText(entry, applyEdit(entry.text, edit)), edits: [edit] }))
     .find(isRight)
 }
 
@@ -91,7 +97,11 @@ const hasDay = ({ kind, context }: Entry, words: string | null): boolean =>
   /\d/u.test(parseField(kind, 'due', words ?? '', context)?.time ?? '')
 
 /** A value that the row repeats in another cell, such as the month of the sentence's day, changes there too. */
-function withRepeatInRow(entry: Entry, { name, words, lang }: Wanted, edits: Way): Step | undefined {
+function withRepeatInRow(
+  entry: Entry,
+  { name, words, lang }: WantedField,
+  edits: EditSequence,
+): EditedEntry | undefined {
   const step = stepOf(entry, { name, words, lang }, edits)
   const repeated = wordsInRow(entry, name)
   const months = name === 'due' ? parseField(entry.kind, name, words, entry.context)?.months : undefined
@@ -114,13 +124,14 @@ const isUndatedGoalOfRow = ({ block, context }: Entry, other: Entry): boolean =>
 /** Replaces the value's own words, in the sentence or in its row. */
 function inOwnWords(
   entry: Entry,
-  own: Placed,
-  wanted: Wanted,
+  own: PlacedEntry,
+  wanted: WantedField,
   follows: (other: Entry) => boolean,
-): Step | undefined {
+): EditedEntry | undefined {
   const { name, words } = wanted
   const mayChange = (other: Entry): boolean =>
-    hasWords(other, name, words) && (follows(other) || (name === 'due' && isUndatedGoalOfRow(entry, other)))
+    hasValueOfWords(other, name, words) &&
+    (follows(other) || (name === 'due' && isUndatedGoalOfRow(entry, other)))
   const ways = editsInSentence(entry, own, wanted).map((edit) => [edit])
   // In 年终聚餐 | 12月18日 the row gives the time, and 年终 is part of a name.
   const isRows =
@@ -134,7 +145,12 @@ function inOwnWords(
 }
 
 /** Writes a labelled field, unless the item's new heading says it all. A blank field clears what stands elsewhere. */
-function inLabel(entry: Entry, own: Placed, wanted: Wanted, mayChange?: (other: Entry) => boolean): Step {
+function inLabel(
+  entry: Entry,
+  own: PlacedEntry,
+  wanted: WantedField,
+  mayChange?: (other: Entry) => boolean,
+): EditedEntry {
   const { name, words } = wanted
   const isMoved = name === 'due' && entry.block.kind === 'monthlyItem' && own.reading.source === 'block'
   const needsNoWords =
@@ -152,13 +168,13 @@ function inLabel(entry: Entry, own: Placed, wanted: Wanted, mayChange?: (other: 
         mayChange,
       ) ?? withoutLastField(entry, own, wanted))
   if (changed !== undefined) return changed
-  const value = { ...wanted, words: words || BLANK }
+  const value = { ...wanted, words: words || BLANK_VALUE }
   const ways = [...(words === '' ? changedLabels(entry, own, value) : []), ...addedLabels(entry, own, value)]
   return firstRight(entry, value, ways, mayChange) ?? stepOf(entry, value, ways.at(-1) ?? [])
 }
 
 /** A budget as a sentence or a cell prints it: =400*20 is 8000元（400元×20）. */
-export function inPrint({ table }: Entry, wanted: Wanted): Wanted {
+export function inPrint({ table }: Entry, wanted: WantedField): WantedField {
   const { name, words, lang } = wanted
   if (name !== 'budget' || !/[=＝*＊]|\d ?(?:千|[kx]\b)/iu.test(words)) return wanted
   const { sum, working } = printedBudget(words, lang, table?.conventions.currency)
@@ -166,15 +182,15 @@ export function inPrint({ table }: Entry, wanted: Wanted): Wanted {
 }
 
 /** The owner's or budget's cell of a row with one task follows that task's label, or the paper would print both. */
-function withOwnCell(entry: Entry, step: Step, wanted: Wanted): Step {
+function withOwnCell(entry: Entry, step: EditedEntry, wanted: WantedField): EditedEntry {
   const { name, words } = wanted
-  const isOnlyTask = entriesOf(entry).filter(({ reading }) => 'task' in reading).length === 1
+  const isOnlyTask = entriesInText(entry).filter(({ reading }) => 'task' in reading).length === 1
   const hasCell = (name === 'owners' || name === 'budget') && wordsInRow(entry, name) !== null
   if (!hasCell || !isOnlyTask || entry.kind === 'goal') return step
   for (const next of waysInRow(step.entry, name, inPrint(entry, wanted).words))
     if (
       next !== step.entry &&
-      hasWords(next, name, words) &&
+      hasValueOfWords(next, name, words) &&
       changedOthers(step.entry, next, name)?.length === 0
     )
       return { ...step, entry: next }
@@ -183,15 +199,15 @@ function withOwnCell(entry: Entry, step: Step, wanted: Wanted): Step {
 
 export function writeField(
   entry: Entry,
-  wanted: Wanted,
+  wanted: WantedField,
   options: RewriteOptions,
   isSharer: (other: Entry) => boolean = () => false,
-): Step & { replacesWords: boolean } {
+): EditedEntry & { replacesWords: boolean } {
   const { name } = wanted
   const own = placedOf(entry)
   if (own === undefined) return { ...firstField(entry, wanted), replacesWords: false }
   const old = wordsOfField(entry, name) ?? wordsInRow(entry, name) ?? ''
-  const isEmptyCell = isBlank(old) && entry.context.cell !== null
+  const isEmptyCell = isBlankValue(old) && entry.context.cell !== null
   const replaced =
     !options.keepsSentence || isEmptyCell
       ? inOwnWords(
@@ -207,7 +223,7 @@ export function writeField(
   if (options.keepsSentence) return { ...labelled, replacesWords: false }
   const step = withOwnCell(entry, labelled, wanted)
   const now = placedOf(step.entry)
-  const wasLabelled = own.spans[name]?.[0]?.label !== undefined && !isBlank(old)
+  const wasLabelled = own.spans[name]?.[0]?.label !== undefined && !isBlankValue(old)
   const repeats =
     now && wasLabelled && !options.isInBulk ? editsOfRepeat(step.entry, now, inPrint(entry, wanted), old) : []
   const reworded = firstRight(
@@ -221,7 +237,11 @@ export function writeField(
 }
 
 /** Writes labelled fields of other entries in the entry's text. */
-export function writeOthers(entry: Entry, others: readonly [Entry, Values][], lang: Plan['lang']): Step {
+export function writeOthers(
+  entry: Entry,
+  others: readonly [Entry, Values][],
+  lang: Plan['lang'],
+): EditedEntry {
   const { kind, index } = entry
   const edits: TextEdit[] = []
   let now = entry
@@ -229,7 +249,7 @@ export function writeOthers(entry: Entry, others: readonly [Entry, Values][], la
     for (const name of FIELDS_OF[other.kind]) {
       const words = changes[name]
       const own = { ...now, kind: other.kind, index: other.index }
-      if (words === undefined || hasWords(own, name, words)) continue
+      if (words === undefined || hasValueOfWords(own, name, words)) continue
       const placed = placedOf(own)
       const step = placed && inLabel(own, placed, { name, words, lang })
       edits.push(...(step?.edits ?? []))
@@ -242,14 +262,14 @@ export function writeOthers(entry: Entry, others: readonly [Entry, Values][], la
 function sharersOfBudget(entry: Entry): Entry[] {
   const own = placedOf(entry)
   if (!own?.reading.amount) return []
-  return entriesOf(entry)
+  return entriesInText(entry)
     .filter((one) => one !== own && !isRejected(entry, one) && isSameBudget(own.reading, one.reading))
-    .map((one) => entryOf(entry, one))
+    .map((one) => siblingEntry(entry, one))
 }
 
 export function writeBudget(
   entry: Entry,
-  wanted: Wanted,
+  wanted: WantedField,
   options: RewriteOptions,
 ): ReturnType<typeof writeField> {
   const sharers = wanted.words === '' ? [] : sharersOfBudget(entry)

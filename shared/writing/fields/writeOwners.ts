@@ -1,10 +1,10 @@
 /** Sets an entry's owners. If its sentence names them, an answer is stored in place of a label (RULES R17). */
-import { allAbout, decisionsOf, keyOf } from '#shared/plan/decisions/decisions.ts'
+import { allAbout, decisionsOf, decisionKey } from '#shared/plan/decisions/decisions.ts'
 import { givenName, type OwnerAnswer } from '#shared/plan/decisions/owners.ts'
 import { answerFor, rowOfAnswer } from '#shared/reading/reader/entries.ts'
 import { namesIn } from '#shared/reading/reader/values.ts'
-import { entriesOf, type Entry, placedOf, readingOf, withEdits } from './entry.ts'
-import { editsOfRepeat, type Wanted } from './ownWords.ts'
+import { entriesInText, type Entry, placedOf, readingOf, withEdits } from './entry.ts'
+import { editsOfRepeat, type WantedField } from './ownWords.ts'
 import { changedOthers } from './readBack.ts'
 import { type RewriteOptions, writeField } from './writeField.ts'
 
@@ -14,9 +14,9 @@ type Written = ReturnType<typeof writeField> & { isAnswer?: boolean }
 function withAnswers(entry: Entry, names: readonly string[]): Entry {
   const { block, context } = entry
   const stored = context.ownerAnswers ?? []
-  const [rows, own] = [entriesOf(entry).map(({ reading }) => reading), readingOf(entry)]
+  const [rows, own] = [entriesInText(entry).map(({ reading }) => reading), readingOf(entry)]
   const wanted = own ? names.flatMap((name) => answerFor(block.text, rows, own, name) ?? []) : []
-  const isWanted = (answer: OwnerAnswer): boolean => wanted.map(keyOf).includes(keyOf(answer))
+  const isWanted = (answer: OwnerAnswer): boolean => wanted.map(decisionKey).includes(decisionKey(answer))
   const changes = (answer: OwnerAnswer): boolean => {
     if (isWanted(answer)) return !answer.isGiven
     const row = rowOfAnswer(block.text, rows, answer)
@@ -24,7 +24,7 @@ function withAnswers(entry: Entry, names: readonly string[]): Entry {
     return answer.isGiven && (row === undefined || row === own)
   }
   const turned = stored.filter(changes).map((one) => ({ ...one, isGiven: !one.isGiven }))
-  const added = wanted.filter((one) => !stored.map(keyOf).includes(keyOf(one)))
+  const added = wanted.filter((one) => !stored.map(decisionKey).includes(decisionKey(one)))
   if (turned.length + added.length === 0) return entry
   return {
     ...entry,
@@ -34,7 +34,7 @@ function withAnswers(entry: Entry, names: readonly string[]): Entry {
 
 const hasLabel = (entry: Entry): boolean => placedOf(entry)?.spans.owners?.[0]?.label !== undefined
 
-export function writeOwners(entry: Entry, wanted: Wanted, options: RewriteOptions): Written {
+export function writeOwners(entry: Entry, wanted: WantedField, options: RewriteOptions): Written {
   const own = placedOf(entry)
   if (!options.mayAnswer || entry.isWordsOnly || own === undefined) return writeField(entry, wanted, options)
   const withdrawn = withAnswers(entry, [])

@@ -1,6 +1,6 @@
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
-import { blocksOfDocument, type Source } from '#shared/reading/inputs/textToBlocks.ts'
+import { blocksOfDocument, type ImportedSource } from '#shared/reading/inputs/textToBlocks.ts'
 import { takeAnnex } from './takeAnnex.ts'
 import { withAnnexValues } from './withAnnexValues.ts'
 
@@ -9,7 +9,7 @@ import { withAnnexValues } from './withAnnexValues.ts'
  * words that the text could not take. `toBlocks` reads the rest.
  */
 export function importPlan(
-  document: Source,
+  document: ImportedSource,
   makeId: () => BlockId,
   toBlocks = blocksOfDocument,
 ): PlanContent & { unused: string[] } {

@@ -7,7 +7,7 @@ import { plansIn, withoutEnd, withoutLines } from '#shared/reading/inputs/collec
 import type { DocumentText } from '#shared/reading/inputs/docx/document.ts'
 import { type Omission, Omissions } from '#shared/reading/inputs/omissions.ts'
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
-import type { Source } from '#shared/reading/inputs/textToBlocks.ts'
+import type { ImportedSource } from '#shared/reading/inputs/textToBlocks.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { importPlan } from './importPlan.ts'
 
@@ -17,7 +17,11 @@ export type ReadPart = PlanContent & { plan: Plan; characters: number }
 export type ReadParts = { parts: ReadPart[]; clutter: string[]; omitted: readonly Omission[] }
 
 /** Reads a document's plans; `withoutClutter` leaves out a web page's lines, and what is read is the same. */
-export function readParts(document: Source, makeId: () => BlockId, withoutClutter: boolean): ReadParts {
+export function readParts(
+  document: ImportedSource,
+  makeId: () => BlockId,
+  withoutClutter: boolean,
+): ReadParts {
   const numbers = clutterIn(document.text)
   const lines = document.text.split('\n')
   const counted = countedTitle(document.text, numbers)

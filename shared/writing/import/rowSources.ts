@@ -8,14 +8,14 @@ import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import type { RowCells } from '#shared/reading/table/rowWords.ts'
 import { compactTitle, shortTitle } from '#shared/reading/table/shortTitle.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
-import type { Passage } from '../operations.ts'
+import type { BlockSpan } from '../operations.ts'
 import type { ReadText } from '../change/workingCopy.ts'
 
 export type RowSource = {
   cells: RowCells
   entry?: TaskRow
   /** The row's words, if they are read as no entry, or as one that ends too early. */
-  passage?: Passage
+  passage?: BlockSpan
   /** The passage of an item is also that of other rows' goals. */
   isShared?: boolean
   /** The title and the text differ. */
@@ -47,13 +47,13 @@ function withEntries(rows: readonly RowCells[], entries: readonly TaskRow[]): Ro
 }
 
 /** Every place of a title, whose spaces and line breaks may have changed. */
-function placesOf(title: string, blocks: readonly Block[]): Passage[] {
+function placesOf(title: string, blocks: readonly Block[]): BlockSpan[] {
   const words = title.replace(/\s/gu, '')
   return blocks.flatMap(({ id, text }) => {
     if (words === '' || !text.includes(words.charAt(0))) return []
     const offsets = Array.from(text.matchAll(/\S/g), ({ index }) => index)
     const packed = text.replace(/\s/gu, '')
-    const places: Passage[] = []
+    const places: BlockSpan[] = []
     for (let at = packed.indexOf(words); at >= 0; at = packed.indexOf(words, at + words.length))
       places.push({ block: id, start: offsets[at] ?? 0, end: (offsets[at + words.length - 1] ?? 0) + 1 })
     return places
@@ -61,17 +61,17 @@ function placesOf(title: string, blocks: readonly Block[]): Passage[] {
 }
 
 /** Each block, sentence and clause, as a row that a reworded title may have been made from. */
-const clauseRows = (blocks: readonly Block[]): { place: Passage; cells: RowCells }[] =>
+const clauseRows = (blocks: readonly Block[]): { place: BlockSpan; cells: RowCells }[] =>
   blocks.flatMap(({ id, text }) =>
     [{ start: 0, end: text.length }, ...sentencesIn(text), ...clausesOf(text, 'comma')].map(
       ({ start, end }) => ({ place: { block: id, start, end }, cells: { title: text.slice(start, end) } }),
     ),
   )
 
-const meets = (a: Passage | undefined, b: Passage): boolean => a?.block === b.block && overlap(a, b)
+const meets = (a: BlockSpan | undefined, b: BlockSpan): boolean => a?.block === b.block && overlap(a, b)
 
 /** Words that were added after a title in Word belong to its entry. */
-function toEndOfClause(place: Passage, blocks: readonly Block[]): Passage {
+function toEndOfClause(place: BlockSpan, blocks: readonly Block[]): BlockSpan {
   const rest = blocks.find(({ id }) => id === place.block)?.text.slice(place.end) ?? ''
   return { ...place, end: place.end + (/^[\p{L}\p{N} ]*[\p{L}\p{N}]/u.exec(rest)?.[0].length ?? 0) }
 }
@@ -81,14 +81,14 @@ export function rowSources(text: ReadText, rows: readonly RowCells[]): RowSource
   const entries = taskTableOf(text.plan, withoutStruck(text.blocks)).rows
   const matches = withEntries(rows, entries)
   const order = new Map(blocks.map(({ id }, index) => [id, index]))
-  const wordsOf = ({ entry, passage }: RowSource): Passage | undefined =>
+  const wordsOf = ({ entry, passage }: RowSource): BlockSpan | undefined =>
     entry ? { block: entry.block, ...quoteSpan(entry.entry) } : passage
-  const freeEntryAt = (place: Passage): TaskRow | undefined =>
+  const freeEntryAt = (place: BlockSpan): TaskRow | undefined =>
     entries.find(
       (entry) => meets(wordsOf({ cells: {}, entry }), place) && matches.every((one) => one.entry !== entry),
     )
-  const isFree = (place: Passage): boolean => matches.every((one) => !meets(wordsOf(one), place))
-  const isOpen = (place: Passage): boolean => freeEntryAt(place) !== undefined || isFree(place)
+  const isFree = (place: BlockSpan): boolean => matches.every((one) => !meets(wordsOf(one), place))
+  const isOpen = (place: BlockSpan): boolean => freeEntryAt(place) !== undefined || isFree(place)
   for (const isReworded of [false, true])
     for (const [row, match] of matches.entries()) {
       if (wordsOf(match) !== undefined) continue
@@ -108,7 +108,7 @@ export function rowSources(text: ReadText, rows: readonly RowCells[]): RowSource
       const clauses = isReworded ? clauseRows(between).filter((one) => isOpen(one.place)) : []
       const [alike] = matchRows(clauses, [{ cells: { title } }], 'likeness').values()
       const place = alike?.place ?? places.find(isOpen)
-      const isOfGoals = (words: Passage): boolean =>
+      const isOfGoals = (words: BlockSpan): boolean =>
         matches.every((one) => !meets(wordsOf(one), words) || one.entry?.kind === 'goal')
       const shared = place || match.cells.target ? undefined : places.find(isOfGoals)
       if (shared) Object.assign(match, { passage: shared, isShared: true })

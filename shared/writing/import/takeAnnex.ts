@@ -6,12 +6,12 @@ import { cut } from '#shared/plan/blocks/marks.ts'
 import { Plan } from '#shared/plan/plan.ts'
 import { bareWords } from '#shared/plan/compare/similarity.ts'
 import { withoutLines } from '#shared/reading/inputs/collection.ts'
-import type { Cell } from '#shared/reading/inputs/docx/cell.ts'
+import type { ImportedCell } from '#shared/reading/inputs/docx/cell.ts'
 import type { DocumentText } from '#shared/reading/inputs/docx/document.ts'
 import { TABLE } from '#shared/reading/reader/text.ts'
 import { ANNEX_COLUMNS, type AnnexColumn } from '#shared/reading/render/annex.ts'
 import { PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
-import { columnOf, type RowCells, unitIn } from '#shared/reading/table/rowWords.ts'
+import { annexColumnOf, type RowCells, unitIn } from '#shared/reading/table/rowWords.ts'
 import { placeCells } from '#shared/text/placeCells.ts'
 
 /** `unit` is the currency of the bare figures in `rows`. */
@@ -27,7 +27,7 @@ export const isAnnexNote = (line: string, name: string): boolean =>
   line !== name && line.replace(NOTE, '').replace(/^\d{1,2}\s?[.．、]\s*/u, '') === name
 
 /** The text of each place in a table. A merged cell stands in its first column, in each of its rows. */
-function gridOf(table: readonly Cell[][]): string[][] {
+function gridOf(table: readonly ImportedCell[][]): string[][] {
   const grid = table.map((): string[] => [])
   for (const { words, row, column, rows = 1 } of placeCells(table))
     for (const cells of grid.slice(row, row + rows)) cells[column] = words.trim()
@@ -35,9 +35,9 @@ function gridOf(table: readonly Cell[][]): string[][] {
 }
 
 /** Null unless the header has the annex's columns. What a column was added for becomes a note. */
-function readTable(table: readonly Cell[][], lang: Plan['lang']): Annex | null {
+function readTable(table: readonly ImportedCell[][], lang: Plan['lang']): Annex | null {
   const [header = [], ...grid] = gridOf(table)
-  const columns = header.map((heading) => columnOf(heading, lang))
+  const columns = header.map((heading) => annexColumnOf(heading, lang))
   const isFull = ANNEX_COLUMNS.every((column) => column === 'target' || columns.includes(column))
   // A compact annex leaves out its empty columns.
   const isCompact = columns[0] === 'number' && columns[1] === 'title' && !columns.includes(undefined)

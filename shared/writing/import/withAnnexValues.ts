@@ -4,9 +4,9 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { ceilingOf } from '#shared/plan/plan.ts'
 import { type EntryKind, FIELDS_OF, quoteSpan } from '#shared/reading/reader/entries.ts'
 import { PRINTED_WORDS, printedRows } from '#shared/reading/table/printedRows.ts'
-import { cellLine, changedFields, type RowWords, rowWords } from '#shared/reading/table/rowWords.ts'
+import { cellLine, rewordedFields, type RowWords, rowWords } from '#shared/reading/table/rowWords.ts'
 import { applyToText, type Step, type Text } from '../change/change.ts'
-import type { Changes } from '../fields/rewrite.ts'
+import type { ChangedWords } from '../fields/rewrite.ts'
 import type { Operation } from '../operations.ts'
 import type { ReadText } from '../change/workingCopy.ts'
 import { readText, write } from '../write.ts'
@@ -19,9 +19,9 @@ function kindOf({ cells: { target }, entry }: RowSource): EntryKind {
   return entry && (target === undefined || entry.cells.target === '') ? entry.kind : 'monthlyItem'
 }
 
-const changesTo = (kind: EntryKind, before: RowWords, after: RowWords): Changes =>
+const changesTo = (kind: EntryKind, before: RowWords, after: RowWords): ChangedWords =>
   Object.fromEntries(
-    changedFields(before, after).flatMap((name) =>
+    rewordedFields(before, after).flatMap((name) =>
       FIELDS_OF[kind].includes(name) ? [[name, after[name]]] : [],
     ),
   )

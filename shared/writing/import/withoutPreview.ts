@@ -5,7 +5,7 @@ import { clutterIn } from '#shared/reading/inputs/clutter.ts'
 import { plansIn } from '#shared/reading/inputs/collection.ts'
 import { type Omission, OMISSION_NAMES } from '#shared/reading/inputs/omissions.ts'
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
-import type { Source } from '#shared/reading/inputs/textToBlocks.ts'
+import type { ImportedSource } from '#shared/reading/inputs/textToBlocks.ts'
 import { importPlan } from './importPlan.ts'
 import { newFront } from './newFront.ts'
 import { isSelectedByDefault, type ReadPart, readParts } from './readParts.ts'
@@ -17,8 +17,8 @@ export const LEFT_OUT_NAMES = {
   preface: ['没有计划内容的部分', '沒有計畫內容的部分', 'A part without plan content'],
 } as const
 
-export type LeftOut = { kind: keyof typeof LEFT_OUT_NAMES; text: string }
-export type PlansToImport = { plans: [ReadPart, ...ReadPart[]]; omitted: LeftOut[] }
+export type OmittedText = { kind: keyof typeof LEFT_OUT_NAMES; text: string }
+export type PlansToImport = { plans: [ReadPart, ...ReadPart[]]; omitted: OmittedText[] }
 
 const MAX_EXCERPT = 100
 
@@ -35,7 +35,7 @@ const excerptOf = ({ blocks }: PlanContent): string =>
  * every part. Null if nothing is left.
  */
 export function plansToImport(
-  source: Source,
+  source: ImportedSource,
   makeId: () => BlockId,
   keepsAll: boolean,
 ): PlansToImport | null {
@@ -48,8 +48,8 @@ export function plansToImport(
     plans: [first, ...others],
     omitted: [
       ...omitted,
-      ...(keepsAll ? [] : clutter).map((text): LeftOut => ({ kind: 'clutter', text })),
-      ...parts.flatMap((part): LeftOut[] =>
+      ...(keepsAll ? [] : clutter).map((text): OmittedText => ({ kind: 'clutter', text })),
+      ...parts.flatMap((part): OmittedText[] =>
         chosen.has(part) ? [] : [{ kind: 'preface', text: excerptOf(part) }],
       ),
     ],
@@ -63,7 +63,7 @@ type OnePlan = { content: PlanContent; planCount: number; unused: Omission[] }
  * A whole file as one plan, whose blocks are b1, b2 and so on. A web page's lines stay, and are not read. A file that
  * holds a stored plan keeps that plan's settings, and any other gets those of an import.
  */
-export function readAsOnePlan(source: Source): OnePlan {
+export function readAsOnePlan(source: ImportedSource): OnePlan {
   let count = 0
   const document = { ...source, passed: clutterIn(source.text) }
   const { unused, ...content } = importPlan(document, () => BlockId.parse(`b${(count += 1)}`))

@@ -3,15 +3,15 @@ import type * as Y from 'yjs'
 import { paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
-import { type Edit, editsBetween } from '#shared/text/suggestion.ts'
-import { kindOf } from '#shared/text/merge/applying/changeKind.ts'
+import { type WordingEdit, wordingEditsBetween } from '#shared/text/suggestion.ts'
+import { changeKindOf } from '#shared/text/merge/applying/changeKind.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { idsOf, type Node, ownText, sameValue, textOf } from '#shared/text/merge/node.ts'
 import { patchText, trimCommon } from '#shared/text/merge/applying/patchText.ts'
 import { plainNodes } from '#shared/text/merge/applying/plainPatch.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
-import { withText } from '#shared/text/merge/applying/withText.ts'
+import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 import { type Based, findWording, withBase } from '#shared/text/merge/applying/wording.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { applyToPlan } from './applyToPlan.ts'
@@ -22,7 +22,7 @@ export type StoredSuggestion = {
   anchor: Anchor | null
   suggestion?: string | undefined
   base?: Based['base'] | undefined
-  patch?: Change | undefined
+  patch?: StoredChange | undefined
   fromDraft?: object | undefined
 }
 
@@ -30,16 +30,16 @@ export type StoredSuggestion = {
  * Why a suggestion was not applied. `changed`: its words were edited since. `uncertain`: its place is a guess.
  * Both come with a preview of accepting it anyway; `place` is the heading and the line above.
  */
-export type Obstacle =
+export type SuggestionObstacle =
   | { outcome: 'missing' }
   | { outcome: 'changed' | 'uncertain'; before: string; after: string; place: string[] }
-export type SuggestionResult = { outcome: 'applied' } | { outcome: 'unchanged' } | Obstacle
+export type SuggestionResult = { outcome: 'applied' } | { outcome: 'unchanged' } | SuggestionObstacle
 
 /** An anchor stores 32 characters on each side of its quote, or 31 rather than half an emoji. So much context may be cut off. */
 const CUT_CONTEXT = 31
 
 /** Widens a deletion to the punctuation that it would strand. Deleting 慰问 from 走访，慰问。 also deletes the comma. */
-function withStrayPunctuation(text: string, edit: Edit): Edit {
+function withStrayPunctuation(text: string, edit: WordingEdit): WordingEdit {
   const [before, after] = [text.slice(0, edit.from), text.slice(edit.to)]
   if (edit.insert !== '') return edit
   const startsSentence = /(?:^|[。！？：（(])$/u.test(before) || paragraphNumber(text)?.text === before
@@ -50,7 +50,7 @@ function withStrayPunctuation(text: string, edit: Edit): Edit {
 }
 
 /** The change that a suggested wording makes in its block. Words typed in 建议模式 are exact; a comment's wording is tidied. */
-function changeOf(body: Body, { anchor, base }: Based, wording: string, isExact: boolean): Change {
+function changeOf(body: Body, { anchor, base }: Based, wording: string, isExact: boolean): StoredChange {
   const { block, offset, ...place } = base
   const [plain = block] = plainNodes([block])
   const text = ownText(plain)
@@ -58,11 +58,11 @@ function changeOf(body: Body, { anchor, base }: Based, wording: string, isExact:
   const now = leavesOf(body).find(
     ({ node, cell }) => cell === place.cell && idsOf(node)[0] === idsOf(plain)[0],
   )
-  const from = now ? { ...plain, runs: withText(now.node, text).runs } : plain
-  const edits = editsBetween(anchor.quote, wording)
+  const from = now ? { ...plain, runs: nodeWithText(now.node, text).runs } : plain
+  const edits = wordingEditsBetween(anchor.quote, wording)
     .map(({ from: start, to, insert }) => ({ from: offset + start, to: offset + to, insert }))
     .map((edit, _, all) => (isExact || all.length > 1 ? edit : withStrayPunctuation(text, edit)))
-  const to = withText(
+  const to = nodeWithText(
     from,
     edits.reduceRight((all, edit) => all.slice(0, edit.from) + edit.insert + all.slice(edit.to), text),
   )
@@ -83,7 +83,11 @@ function guessBase(doc: Y.Doc, body: Body, anchor: Anchor): (Based & { isCertain
   const before = side(anchor.before, head, head.endsWith(anchor.before))
   const text = before + anchor.quote + side(anchor.after, tail, tail.startsWith(anchor.after))
   const { base } = withBase(anchor, leaf, before.length)
-  return { anchor, base: { ...base, block: withText(base.block, text) }, isCertain: found?.isOwn === true }
+  return {
+    anchor,
+    base: { ...base, block: nodeWithText(base.block, text) },
+    isCertain: found?.isOwn === true,
+  }
 }
 
 /** Whether a suggestion's stored block has its quote. The card shows the quote, so no other words may change. */
@@ -97,11 +101,11 @@ export function readChange(
   doc: Y.Doc,
   body: Body,
   stored: StoredSuggestion,
-): { change: Change; isCertain: boolean } | null {
+): { change: StoredChange; isCertain: boolean } | null {
   const { anchor, suggestion, base, patch, fromDraft } = stored
   if (patch !== undefined) {
     // Without `places`, only the block above says where new blocks go.
-    const [above] = kindOf(patch) === 'insertion' && patch.places === undefined ? patch.after : []
+    const [above] = changeKindOf(patch) === 'insertion' && patch.places === undefined ? patch.after : []
     return {
       change: patch,
       isCertain: above === undefined || body.some((node) => idsOf(node).includes(above)),
@@ -113,7 +117,7 @@ export function readChange(
   return based && { ...based, change: changeOf(body, based, suggestion, fromDraft !== undefined) }
 }
 
-function obstacleOf(outcome: 'changed' | 'uncertain', body: Body, forced: Body): Obstacle {
+function obstacleOf(outcome: 'changed' | 'uncertain', body: Body, forced: Body): SuggestionObstacle {
   const { start, before, after } = trimCommon(body, forced, (node) => idsOf(node)[0] + textOf(node))
   const heading = body.slice(0, start).findLast(({ type }) => type === NODES.heading)
   const place = [...new Set([heading, body[start - 1]])].flatMap((node) => (node && ownText(node)) || [])
@@ -127,7 +131,7 @@ function obstacleOf(outcome: 'changed' | 'uncertain', body: Body, forced: Body):
 export function applySuggestion(
   doc: Y.Doc,
   stored: StoredSuggestion,
-  confirmed?: Obstacle,
+  confirmed?: SuggestionObstacle,
 ): SuggestionResult {
   const tree = readTree(doc)
   const read = readChange(doc, tree.body, stored)

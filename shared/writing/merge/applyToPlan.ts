@@ -10,13 +10,13 @@ import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { joinLoneEntries, startNewLists } from '#shared/text/merge/merging/newLines.ts'
 import { idsOf, sameList, sameNode, type Versions } from '#shared/text/merge/node.ts'
 import { type Body, hasId } from '#shared/text/merge/outline.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { pinDecisions } from './lineDecisions.ts'
 import { hasEntryMarks, knownText, withoutEntryMarks } from './knownText.ts'
 import { isSameTree, versionerFor } from './mergePlans.ts'
 import { isRagged } from './revert.ts'
-import { type Merged, mergeRows } from './rowMerge.ts'
+import { type MergedRows, mergeRows } from './rowMerge.ts'
 import { rowsIn } from './rows.ts'
 import { canFollowTasks, inTodaysCell, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
 import { clashingTime } from './taskTimes.ts'
@@ -30,14 +30,14 @@ export type PlanChange =
   | { outcome: 'missing' | 'changed'; current: string; forced: Tree | null }
 
 /** Whether a change's words are still in its own blocks. After a split or a join, only the merge of words can follow them. */
-function isWhole(change: Change, body: Body): boolean {
+function isWhole(change: StoredChange, body: Body): boolean {
   const ids = [...change.from, ...change.to].flatMap(idsOf)
   return change.cell !== null || findBlocks(body, change).blocks.every((node) => hasId(node, ids))
 }
 
 /** Rebuilds the text that the changes saw (`base`) and wanted (`ours`). Undefined if that base is today's text, or cannot be rebuilt. */
 function versionsOf(
-  changes: readonly Change[],
+  changes: readonly StoredChange[],
   today: Version,
   versioner: Versioner,
   hasTodaysMarks = false,
@@ -91,7 +91,7 @@ function displacedBudget(today: Version, result: Version): string | undefined {
 /** Changes as a three-way merge, in which today's text is theirs. `written` is what their words give, by force if `refusal` is set. */
 type Application = Versions<Version> & {
   versioner: Versioner
-  changes: readonly Change[]
+  changes: readonly StoredChange[]
   written: Tree
   isPhrase: boolean | undefined
   isSuggestion: boolean | undefined
@@ -104,7 +104,7 @@ function forced({ versioner, base, ours, theirs, written }: Application): Tree {
   return mergeRows(merge, { conflicts: [], tree: written }).tree
 }
 
-function merged(application: Application): Merged {
+function merged(application: Application): MergedRows {
   const { versioner, base, ours, theirs, written, refusal, isPhrase } = application
   const merge = mergeOf(versioner, { base, ours, theirs }, [theirs])
   const contests = new Set(merge.all.flatMap(({ contested }) => contested))
@@ -146,7 +146,7 @@ function applyByRows(application: Application): PlanChange {
 }
 
 /** Whether a replay may do what the words refuse. Words that are gone can be followed only if they are a task in a table. */
-const mayOverrule = (outcome: 'missing' | 'changed', changes: readonly Change[]): boolean =>
+const mayOverrule = (outcome: 'missing' | 'changed', changes: readonly StoredChange[]): boolean =>
   !changes.some(({ isContested }) => isContested) && (outcome === 'changed' || changes.some(canFollowTasks))
 
 type Options = {
@@ -161,7 +161,7 @@ type Options = {
 }
 
 function applyToWords(
-  stored: readonly Change[],
+  stored: readonly StoredChange[],
   current: Tree,
   versioner: Versioner,
   { hasTodaysMarks, isPhrase, isSuggestion, decisions = {} }: Options,
@@ -197,7 +197,11 @@ function applyToWords(
 }
 
 /** The merge of words says whether the changes still apply, and where. The rows are then merged as in `mergePlans`. */
-export function applyToPlan(stored: readonly Change[], current: Tree, options: Options = {}): PlanChange {
+export function applyToPlan(
+  stored: readonly StoredChange[],
+  current: Tree,
+  options: Options = {},
+): PlanChange {
   const versioner = versionerFor(current, { front: {}, body: stored.flatMap(({ to }) => to) })
   const { theirs, record } = pinDecisions({ base: current, ours: current, theirs: current }, versioner)
   const result = applyToWords(stored, theirs, versioner, options)

@@ -4,17 +4,17 @@ import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { decidedRole } from '#shared/plan/decisions/parts.ts'
 import { balanceLines } from '#shared/reading/reader/sums.ts'
 import { hasSameCells, matchRows } from '#shared/reading/reader/matchRows.ts'
-import { createConflict, type Report } from '#shared/text/merge/merging/conflict.ts'
+import { createConflict, type MergeLog } from '#shared/text/merge/merging/conflict.ts'
 import type { Step } from '../change/change.ts'
 import { balanceSteps, rightBalanceBlocks } from '../costs/balance.ts'
 import { replacing } from '../costs/costWords.ts'
 import { type PlacedSum, sumsAt, sumsOfPlan } from '../costs/sums.ts'
-import { isCounted, isListed, PARTS, rightTotals, totalEdits } from '../costs/totals.ts'
+import { isCountedSum, isListed, PARTS, rightTotals, totalEdits } from '../costs/totals.ts'
 import { sequencesOf, withSerial } from '../schedule/serials.ts'
 import type { Lineage } from './lineages.ts'
 import { patchBetween } from './patchBetween.ts'
-import { serialsIn, sumsIn } from './rows.ts'
-import { blockIn, isCostIn, shownText, type Version, type Versioner } from './version.ts'
+import { serialsIn, sumsInVersion } from './rows.ts'
+import { blocksByIdIn, isCostIn, shownText, type Version, type Versioner } from './version.ts'
 
 const totalsIn = memoizeWeak(({ text }: Version) => rightTotals(text))
 
@@ -43,7 +43,10 @@ function totalSteps(merged: Version, { seen, all }: Sides): Step[] {
   if (seen.every((side) => totalsIn(side).right.length === 0)) return []
   const now = new Map(
     seen.flatMap((side) =>
-      Array.from(matchRows(sumsIn(side), sumsIn(merged)), ([row, old]) => [old.sum, row.sum] as const),
+      Array.from(
+        matchRows(sumsInVersion(side), sumsInVersion(merged)),
+        ([row, old]) => [old.sum, row.sum] as const,
+      ),
     ),
   )
   const nowOf = (sums: Iterable<PlacedSum>): PlacedSum[] => [...sums].flatMap((sum) => now.get(sum) ?? [])
@@ -60,11 +63,11 @@ function totalSteps(merged: Version, { seen, all }: Sides): Step[] {
   )
   const known = new Set(now.values())
   const added = all.flatMap(({ base, ours }) => (!base && ours?.sum?.role === 'cost' ? ours.cells : []))
-  for (const { sum, cells } of sumsIn(merged)) {
+  for (const { sum, cells } of sumsInVersion(merged)) {
     // A cost or a table row that a suggestion adds is on no seen side, and counts too.
     const isNewRow =
       !known.has(sum) && ((sum.line.isRow && isListed(sum)) || added.some((one) => hasSameCells(one, cells)))
-    if (isNewRow || sumsAt(shownText(merged), sum.words).some(isCounted)) costs.add(sum)
+    if (isNewRow || sumsAt(shownText(merged), sum.words).some(isCountedSum)) costs.add(sum)
   }
   const right = seen
     .flatMap((side) => totalsIn(side).right)
@@ -76,7 +79,7 @@ function totalSteps(merged: Version, { seen, all }: Sides): Step[] {
   const isDismissed = ({ sum, shape }: PlacedSum): boolean =>
     shape === 'unclear' && decidedRole(sum, merged.decisions) === 'leftOut'
   const ways = right.map((way) =>
-    way.isPart === isCounted
+    way.isPart === isCountedSum
       ? way
       : { ...way, isPart: (one: PlacedSum) => way.isPart(one) || isDismissed(one) },
   )
@@ -85,7 +88,7 @@ function totalSteps(merged: Version, { seen, all }: Sides): Step[] {
 
 /** The 序号 cells of each table. */
 function serialTables(version: Version): Block[][] {
-  const cells = [...serialsIn(version)].flatMap((id) => blockIn(version).get(id) ?? [])
+  const cells = [...serialsIn(version)].flatMap((id) => blocksByIdIn(version).get(id) ?? [])
   return [...Map.groupBy(cells, ({ cell }) => cell?.table).values()]
 }
 
@@ -113,7 +116,7 @@ function serialSteps(merged: Version, seen: readonly Version[]): Step[] {
   return serialTables(merged).flatMap((cells) => {
     const [sequences, sample] = [sequencesFor(cells, seen), cells.find(isNumbered)]
     if (!sample || sequences.length === 0) return []
-    const isKnown = ({ id }: Block): boolean => seen.some((side) => blockIn(side).has(id))
+    const isKnown = ({ id }: Block): boolean => seen.some((side) => blocksByIdIn(side).has(id))
     let [run, last] = [1, 0]
     return cells.flatMap((cell) => {
       const own = sequences.map((runs) => runs?.get(cell.id)).find(Boolean)
@@ -134,7 +137,7 @@ export const balanceIn = memoizeWeak((version: Version): string[] =>
   hasBalance(version) ? rightBalanceBlocks(shownText(version).plan) : [],
 )
 
-type Derived = Report & { version: Version }
+type Derived = MergeLog & { version: Version }
 
 /** The blocks of the totals and balance lines that add up. */
 export const rightBlocksIn = (version: Version): string[] => [
@@ -146,7 +149,8 @@ export const rightBlocksIn = (version: Version): string[] => [
 function writeTotals(versioner: Versioner, start: Version, steps: Step[]): Derived {
   const apply = (text: Version, own: Step[]): Version => versioner.apply(text, { steps: own, decisions: {} })
   const written = apply(start, steps)
-  const isWrong = (id: string): boolean => blockIn(written).has(id) && !rightBlocksIn(written).includes(id)
+  const isWrong = (id: string): boolean =>
+    blocksByIdIn(written).has(id) && !rightBlocksIn(written).includes(id)
   const failed = steps.flatMap((step) => (step.type === 'edit' && isWrong(step.block) ? step : []))
   if (failed.length === 0) return { version: written, conflicts: [] }
   const { version, conflicts } = writeTotals(
@@ -157,7 +161,7 @@ function writeTotals(versioner: Versioner, start: Version, steps: Step[]): Deriv
   for (const [block, edits] of Map.groupBy(failed, (step) => step.block)) {
     const offered = apply(version, edits)
     const patch = patchBetween(version.tree.body, offered.tree.body)
-    const [theirs = '', ours = ''] = [version, offered].map((text) => blockIn(text).get(block)?.text)
+    const [theirs = '', ours = ''] = [version, offered].map((text) => blocksByIdIn(text).get(block)?.text)
     if (patch) conflicts.push(createConflict({ kind: 'text', block, patch, base: theirs, theirs, ours }))
   }
   return { version, conflicts }

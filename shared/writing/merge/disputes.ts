@@ -6,12 +6,12 @@ import { SIDES, type Versions } from '#shared/text/merge/node.ts'
 import { type Deviation, findDeviations } from './deviations.ts'
 import { exchangedIds } from './reshaped.ts'
 import { blockIdsOf, differingCells, revertedIds } from './revert.ts'
-import { idsOfLine, lineOf } from './rows.ts'
-import { blockIn, type Version } from './version.ts'
-import { idsOfRow, type Merge, type Wanted } from './wanted.ts'
+import { idsOfLine, versionLineOf } from './rows.ts'
+import { blocksByIdIn, type Version } from './version.ts'
+import { idsOfRow, type Merge, type WantedRow } from './wanted.ts'
 
 /** Some blocks, by their ids in any version, and the rows that stand in them. */
-export type Cover = { ids: Set<string>; rows: Wanted[] }
+export type Cover = { ids: Set<string>; rows: WantedRow[] }
 
 export type Dispute = Cover & {
   /** What is taken back with our edits of these blocks. Among merged cells, that may be the whole table. */
@@ -38,22 +38,22 @@ function blocksOf({ kind, patch }: Conflict): string[] {
 }
 
 /** Whether a row joined, left or moved within a cell that both sides edited. The cell may then count 1, 2, 2. */
-export function isRelisted(versions: Versions<Version>, { base, ours, theirs }: Wanted): boolean {
+export function isRelisted(versions: Versions<Version>, { base, ours, theirs }: WantedRow): boolean {
   const rows = [base, ours, theirs]
   if (rows.every((row) => row?.block === base?.block && row?.index === base?.index)) return false
   return rows.some((row) => {
     const [old, ...sides] = [versions.base, versions.ours, versions.theirs].map(
-      (one) => row && blockIn(one).get(row.block),
+      (one) => row && blocksByIdIn(one).get(row.block),
     )
     return old?.cell !== undefined && sides.every((block) => block !== undefined && block.text !== old.text)
   })
 }
 
 /** The heading that a side wrote along with a new row, such as 经费预算 above a plan's first cost. */
-function newHeadingOf({ model }: Wanted, base: Version): string[] {
+function newHeadingOf({ model }: WantedRow, base: Version): string[] {
   const blocks = model?.version.text.blocks ?? []
   const above = blocks[blocks.findIndex(({ id }) => id === model?.block) - 1]
-  return above?.kind === 'heading' && !blockIn(base).has(above.id) ? [above.id] : []
+  return above?.kind === 'heading' && !blocksByIdIn(base).has(above.id) ? [above.id] : []
 }
 
 export function findDisputes(merge: Merge, merged: Version, ofWords: readonly Conflict[]): Dispute[] {
@@ -66,7 +66,7 @@ export function findDisputes(merge: Merge, merged: Version, ofWords: readonly Co
   )
   const conflicts = ofWords.filter(({ kind }) => kind !== 'front' && kind !== 'column')
   const tableRowOf = (id: string): string[] =>
-    texts.flatMap((text) => lineOf(text, id).flatMap((block) => (block.cell ? block.id : [])))
+    texts.flatMap((text) => versionLineOf(text, id).flatMap((block) => (block.cell ? block.id : [])))
   const causes = [
     ...deviations.map(({ wanted, row, what }) => [
       ...idsOfRow(wanted),

@@ -7,49 +7,62 @@ import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { DisjointSets } from '#shared/text/merge/matching/clusters.ts'
 import { idsOf, ownText, sameList, sameNode, withoutSource } from '#shared/text/merge/node.ts'
 import { type Body, firstIds, hasId, isHeading } from '#shared/text/merge/outline.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { rightBlocksIn, withDerived } from './derived.ts'
-import { follow, isRenamedTo, type Trail, trailOf } from './follow.ts'
+import { matchingRowsIn, isRenamedTo, type Trail, trailOf } from './follow.ts'
 import { differingCells, isTable } from './revert.ts'
 import { patchBetween } from './patchBetween.ts'
-import { fieldsOf, hasSameValue, lineOf, type PlanRow, rowsIn, rowsOfBlock, serialsIn } from './rows.ts'
+import {
+  fieldsOfRow,
+  hasSameValue,
+  versionLineOf,
+  type VersionedRow,
+  rowsIn,
+  rowsOfBlock,
+  serialsIn,
+} from './rows.ts'
 import { withRenames, withTasks } from './tasksInCells.ts'
 import { withTimes } from './taskTimes.ts'
-import { blockIn, type Version, Versioner } from './version.ts'
+import { blocksByIdIn, type Version, Versioner } from './version.ts'
 
 /** A draft's base, its text, and what each row of the one is in the other. */
-type Draft = { versioner: Versioner; old: Version; now: Version; followed: ReadonlyMap<PlanRow, PlanRow> }
+type Draft = {
+  versioner: Versioner
+  old: Version
+  now: Version
+  followed: ReadonlyMap<VersionedRow, VersionedRow>
+}
 
 /** The cells whose words a change alters, adds or removes. */
-function cellsOf({ cell, from, to }: Change): string[] {
+function cellsOf({ cell, from, to }: StoredChange): string[] {
   return cell === null ? differingCells(from.filter(isTable), to.filter(isTable)) : [cell]
 }
 
-const cellsOfRow = ({ version, block }: PlanRow): string[] =>
-  blockIn(version).get(block)?.cell ? lineOf(version, block).map(({ id }) => id) : []
+const cellsOfRow = ({ version, block }: VersionedRow): string[] =>
+  blocksByIdIn(version).get(block)?.cell ? versionLineOf(version, block).map(({ id }) => id) : []
 
 /** The one block that a change rewords; undefined for any other change. */
-const blockOf = ({ cell, from, to, move }: Change): string | undefined =>
+const blockOf = ({ cell, from, to, move }: StoredChange): string | undefined =>
   cell ??
   (from.length === 1 && to.length === 1 && move.length === 0 && !from.some(isTable)
     ? firstIds(from)[0]
     : undefined)
 
-function applied({ versioner, old }: Draft, changes: readonly Change[]): Version | undefined {
+function applied({ versioner, old }: Draft, changes: readonly StoredChange[]): Version | undefined {
   const body = bodyAfter(changes, old.tree.body)
   return body ? versioner.withBody(old, body) : undefined
 }
 
 /** Leaves out the changes of totals and 序号 that accepting the others works out. A new price needs no suggestion for its 合计. */
-function withoutDerived(draft: Draft, changes: Change[]): Change[] {
+function withoutDerived(draft: Draft, changes: StoredChange[]): StoredChange[] {
   const { versioner, old, now } = draft
   const derived = new Set([...serialsIn(old), ...rightBlocksIn(old)])
   const others = changes.filter((change) => !derived.has(blockOf(change) ?? ''))
   const rest = others.length < changes.length ? applied(draft, others) : undefined
   if (rest === undefined) return changes
   const [worked, wanted] = [
-    blockIn(withDerived({ versioner, seen: [old], all: [] }, rest).version),
-    blockIn(now),
+    blocksByIdIn(withDerived({ versioner, seen: [old], all: [] }, rest).version),
+    blocksByIdIn(now),
   ]
   return changes.filter((change) => {
     const id = blockOf(change) ?? ''
@@ -58,27 +71,29 @@ function withoutDerived(draft: Draft, changes: Change[]): Change[] {
 }
 
 /** What the rows become by one change alone; undefined if it does not apply. */
-type Alone = (change: Change) => ReadonlyMap<PlanRow, PlanRow> | undefined
+type Alone = (change: StoredChange) => ReadonlyMap<VersionedRow, VersionedRow> | undefined
 
 /** Each try reads the whole plan, so the changes of a round share one. They must be of different blocks. */
-function tryInRounds(draft: Draft, rounds: readonly (readonly Change[])[]): Alone {
+function tryInRounds(draft: Draft, rounds: readonly (readonly StoredChange[])[]): Alone {
   const roundOf = new Map(rounds.flatMap((round) => round.map((change) => [change, round] as const)))
-  const rowsAfter = memoizeWeak((changes: readonly Change[]) => {
+  const rowsAfter = memoizeWeak((changes: readonly StoredChange[]) => {
     const result = applied(draft, changes)
-    return result && follow(draft.old, result)
+    return result && matchingRowsIn(draft.old, result)
   })
   return (change) => rowsAfter(roundOf.get(change) ?? [change]) ?? rowsAfter([change])
 }
 
 /** Whether one edit alone would lose a row, or give it a value that nobody wrote, as deleting 6月 does without its （时间：6月）. */
-function misleads({ old, followed }: Draft, change: Change, rowsAfter: Alone): boolean {
+function misleads({ old, followed }: Draft, change: StoredChange, rowsAfter: Alone): boolean {
   const rows = rowsOfBlock(old, blockOf(change))
   const alone = rows.length > 0 ? rowsAfter(change) : undefined
   if (alone === undefined) return false
   return rows.some((row) => {
     const [own, final] = [alone.get(row), followed.get(row)]
     if (own === undefined) return final !== undefined
-    return fieldsOf(row).some((field) => [row, final ?? row].every((one) => !hasSameValue(one, own, field)))
+    return fieldsOfRow(row).some((field) =>
+      [row, final ?? row].every((one) => !hasSameValue(one, own, field)),
+    )
   })
 }
 
@@ -87,15 +102,15 @@ function isRelisted({ old, now, followed }: Draft, id: string): boolean {
   const [before, after] = [rowsOfBlock(old, id), rowsOfBlock(now, id)]
   const kept = before.flatMap((row) => after.find((one) => one === followed.get(row)) ?? [])
   const inOrder = after.filter((row) => kept.includes(row))
-  const isCell = blockIn(old).get(id)?.cell !== undefined
+  const isCell = blocksByIdIn(old).get(id)?.cell !== undefined
   return !sameList(kept, inOrder) || (isCell && [before, after].some(({ length }) => length > kept.length))
 }
 
-const differInTime = (a: PlanRow | undefined, b: PlanRow | undefined): boolean =>
+const differInTime = (a: VersionedRow | undefined, b: VersionedRow | undefined): boolean =>
   !!a && !!b && !hasSameValue(a, b, 'due')
 
 /** Whether an edit of a moved item is about its time, as when it moves from May to June and its 5月8日 becomes 6月8日. */
-function redates(draft: Draft, edit: Change, move: Change, rowsAfter: Alone): boolean {
+function redates(draft: Draft, edit: StoredChange, move: StoredChange, rowsAfter: Alone): boolean {
   const [edited, moved] = [edit, move].map(rowsAfter)
   return rowsOfBlock(draft.old, blockOf(edit)).some(
     (row) => differInTime(row, edited?.get(row)) || differInTime(moved?.get(row), draft.followed.get(row)),
@@ -103,18 +118,21 @@ function redates(draft: Draft, edit: Change, move: Change, rowsAfter: Alone): bo
 }
 
 /** Whether a table's task got a new time in a label. （时间：6月8日） overrides its month's cell, so both cells must change together. */
-const hasNewTimeLabel = (from: PlanRow, to: PlanRow): boolean =>
+const hasNewTimeLabel = (from: VersionedRow, to: VersionedRow): boolean =>
   differInTime(from, to) &&
-  fieldsIn(blockIn(to.version).get(to.block)?.text ?? '').some(({ name }) => name === 'due')
+  fieldsIn(blocksByIdIn(to.version).get(to.block)?.text ?? '').some(({ name }) => name === 'due')
 
 /** Pairs the changes that confuse two rows. If 青年歌会 is renamed 游园 and 老年歌会 is added, the words take 游园 for the new line. */
-function mistakenChanges({ followed }: Draft, changes: readonly Change[]): [edit: Change, added: Change][] {
+function mistakenChanges(
+  { followed }: Draft,
+  changes: readonly StoredChange[],
+): [edit: StoredChange, added: StoredChange][] {
   return [...followed].flatMap(([old, row]) => {
     if (!isRenamedTo(old, row)) return []
     const edit = changes.find(
       ({ cell, from }) => cell === null && from.some((node) => hasId(node, [old.block])),
     )
-    const words = blockIn(row.version).get(row.block)?.text
+    const words = blocksByIdIn(row.version).get(row.block)?.text
     const added = changes.find(
       ({ from, to }) => from.length === 0 && to.some((node) => ownText(node) === words),
     )
@@ -135,7 +153,7 @@ function movesOf(draft: Draft, { candidates }: Trail): string[][] {
 }
 
 /** The edits of each block that hold only together, or only with that block's move. */
-function linksInBlocks(draft: Draft, changes: readonly Change[]): Change[][] {
+function linksInBlocks(draft: Draft, changes: readonly StoredChange[]): StoredChange[][] {
   // A section takes its months along, so its move gives no row another time.
   const moves = changes.filter(({ move, from }) => move.length > 0 && !from.some(isHeading))
   const blocks = [...Map.groupBy(changes, blockOf)].flatMap(([id, own]) => {
@@ -157,7 +175,7 @@ function linksInBlocks(draft: Draft, changes: readonly Change[]): Change[][] {
   })
 }
 
-function groupsOf(draft: Draft, trail: Trail, changes: readonly Change[]): Change[][] {
+function groupsOf(draft: Draft, trail: Trail, changes: readonly StoredChange[]): StoredChange[][] {
   const moves = movesOf(draft, trail)
   const moving = new Set(moves.flat())
   const links = [
@@ -166,7 +184,7 @@ function groupsOf(draft: Draft, trail: Trail, changes: readonly Change[]): Chang
     ...mistakenChanges(draft, changes),
     ...linksInBlocks(draft, changes),
   ]
-  const sets = new DisjointSets<Change | string>()
+  const sets = new DisjointSets<StoredChange | string>()
   for (const link of links) for (const one of link) sets.union(one, link[0] ?? one)
   return [...Map.groupBy(changes, (change) => sets.find(change)).values()]
 }
@@ -181,7 +199,7 @@ function rebuiltRows(old: Version, wanted: Body): string[] {
 }
 
 /** Joins a group of changes into one; null if no single change gives the same text. */
-function joined(base: Body, group: readonly Change[]): Change | null {
+function joined(base: Body, group: readonly StoredChange[]): StoredChange | null {
   const move = group.find((change) => change.move.length > 0)
   const body = bodyAfter(
     group.filter((change) => change !== move),
@@ -199,7 +217,7 @@ function joined(base: Body, group: readonly Change[]): Change | null {
   return addsUp ? { ...move, to } : null
 }
 
-function divide(base: Body, wanted: Body, renames: Decisions): Change[] {
+function divide(base: Body, wanted: Body, renames: Decisions): StoredChange[] {
   const first = changesBetween(base, wanted)
   const hasMoves = first.some(({ move }) => move.length > 0)
   const isProse = Object.keys(renames).length === 0 && first.every((change) => cellsOf(change).length === 0)
@@ -207,7 +225,7 @@ function divide(base: Body, wanted: Body, renames: Decisions): Change[] {
   const versioner = new Versioner('')
   const old = versioner.read({ front: {}, body: base })
   const now = { ...versioner.withBody(old, wanted), decisions: renames }
-  const draft = { versioner, old, now, followed: follow(old, now) }
+  const draft = { versioner, old, now, followed: matchingRowsIn(old, now) }
   const rebuilt = hasMoves ? rebuiltRows(old, wanted) : []
   const changes = rebuilt.length > 0 ? changesBetween(base, wanted, undefined, rebuilt) : first
   const trail = trailOf(old, now)
@@ -219,7 +237,7 @@ function divide(base: Body, wanted: Body, renames: Decisions): Change[] {
 }
 
 /** Keeps a suggested item in its month if that month had one other item. A colleague who moves that item may mean only it. */
-function withOwnMonth(change: Change): Change {
+function withOwnMonth(change: StoredChange): StoredChange {
   const places = change.places?.map((place) => (place.month?.length === 1 ? { ...place, month: [] } : place))
   return places ? { ...change, places } : change
 }
@@ -229,5 +247,5 @@ function withOwnMonth(change: Change): Change {
  * new date, and edits of a block of which one alone would give a row a value that nobody wrote. `renames` are the
  * draft's decisions about the rows that it renamed or deleted.
  */
-export const divideByRows = (base: Body, wanted: Body, renames: Decisions = {}): Change[] =>
+export const divideByRows = (base: Body, wanted: Body, renames: Decisions = {}): StoredChange[] =>
   divide(base, wanted, renames).map(withOwnMonth)

@@ -8,20 +8,20 @@ import { bareWords } from '#shared/plan/compare/similarity.ts'
 import { allAbout, changedSince } from '#shared/plan/decisions/decisions.ts'
 import { endsAt, leadsTo, startsFrom } from '#shared/plan/decisions/renames.ts'
 import { quoteSpan } from '#shared/reading/reader/entries.ts'
-import { type Evidence, matchRowsWithEvidence } from '#shared/reading/reader/matchRows.ts'
+import { type MatchEvidence, matchRowsWithEvidence } from '#shared/reading/reader/matchRows.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { monthCellsOf } from '../schedule/monthRows.ts'
 import { WorkingCopy } from '../change/workingCopy.ts'
-import { type PlanRow, rowsIn, rowsOfBlock, sentenceIn } from './rows.ts'
+import { type VersionedRow, rowsIn, rowsOfBlock, sentenceIn } from './rows.ts'
 import type { Version } from './version.ts'
 
-type Pairs = Map<PlanRow, PlanRow>
+type Pairs = Map<VersionedRow, VersionedRow>
 
 export type Trail = {
   /** What each row of the base certainly is in the side. */
   certain: Pairs
   /** What each other row may have become, the likeliest first. A row without any was deleted. */
-  candidates: Map<PlanRow, PlanRow[]>
+  candidates: Map<VersionedRow, VersionedRow[]>
 }
 
 /** The notes of renames and deletions that the task table has stored in `side` since `base`. */
@@ -30,32 +30,32 @@ const notesSince = memoizeWeak((base: Version) =>
 )
 
 /** The title under which the table notes a row. */
-export const notedTitle = ({ entry, sum }: PlanRow): string => entry?.title ?? sum?.sum.title ?? ''
+export const notedTitle = ({ entry, sum }: VersionedRow): string => entry?.title ?? sum?.sum.title ?? ''
 
-function isNoted(old: PlanRow, side: Version, title: string): boolean {
+function isNoted(old: VersionedRow, side: Version, title: string): boolean {
   const notes = notesSince(old.version)(side)
   return notes.length > 0 && leadsTo(notes, notedTitle(old), title)
 }
 
-export const hasNote = (old: PlanRow, side: Version): boolean =>
+export const hasNote = (old: VersionedRow, side: Version): boolean =>
   notesSince(old.version)(side).some((note) => startsFrom(note, notedTitle(old)))
 
-export const isDeleted = (old: PlanRow, side: Version): boolean => isNoted(old, side, '')
+export const isNotedAsDeleted = (old: VersionedRow, side: Version): boolean => isNoted(old, side, '')
 
-export const isRenamedTo = (old: PlanRow, row: PlanRow): boolean =>
+export const isRenamedTo = (old: VersionedRow, row: VersionedRow): boolean =>
   hasNote(old, row.version) &&
   [notedTitle(row), withoutLabelled(sentenceIn(row).words), sentenceIn(row).clauses[0]].some(
     (title) => title && isNoted(old, row.version, title),
   )
 
 /** Whether the table renamed a row that is known to be `old`. A new figure, 3次 for 一次, breaks the chain of its notes. */
-export const isRenamedInTable = (old: PlanRow, { version, cells }: PlanRow): boolean =>
+export const isRenamedInTable = (old: VersionedRow, { version, cells }: VersionedRow): boolean =>
   hasNote(old, version) || notesSince(old.version)(version).some((note) => endsAt(note, cells.title))
 
 const leavesIn = memoizeWeak(({ tree }: Version) => Map.groupBy(leavesOf(tree.body), ({ id }) => id))
 
 /** The Yjs ids of the characters of an entry's words. */
-const charactersOf = memoizeWeak(({ version, block, entry }: PlanRow): number[] => {
+const charactersOf = memoizeWeak(({ version, block, entry }: VersionedRow): number[] => {
   const { start, end } = entry ? quoteSpan(entry) : { start: 0, end: 0 }
   return (leavesIn(version).get(block) ?? [])
     .flatMap(({ node, text }) =>
@@ -77,20 +77,21 @@ const looseCellsIn = memoizeWeak(({ text }: Version): ReadonlySet<string> => {
   return new Set(tables.map(({ id }) => id))
 })
 
-const isLoose = ({ entry, version, block }: PlanRow): boolean => !!entry && looseCellsIn(version).has(block)
+const isLoose = ({ entry, version, block }: VersionedRow): boolean =>
+  !!entry && looseCellsIn(version).has(block)
 
 /** Whether a row's block identifies it, as that of a numbered item does. A paragraph of three tasks identifies none. */
-const ownsBlock = (row: PlanRow): boolean =>
+const ownsBlock = (row: VersionedRow): boolean =>
   !isLoose(row) && rowsOfBlock(row.version, row.block).every((one) => one === row || one.kind !== row.kind)
 
 const rowsByTitle = memoizeWeak((version: Version) =>
   Map.groupBy(rowsIn(version), ({ cells }) => cells.title),
 )
-const namesakesIn = (version: Version, { cells }: PlanRow): PlanRow[] =>
+const namesakesIn = (version: Version, { cells }: VersionedRow): VersionedRow[] =>
   rowsByTitle(version).get(cells.title) ?? []
 
 /** Finds `old` under another kind by its title. The cost 茶点 is the new goal 茶点, and not the new cost in its old place. */
-function asOtherKind(old: PlanRow, side: Version): PlanRow | undefined {
+function asOtherKind(old: VersionedRow, side: Version): VersionedRow | undefined {
   const [row, other] = namesakesIn(side, old)
   const isOnly = !other && namesakesIn(old.version, old).length === 1
   return row?.kind !== old.kind && isOnly && !hasNote(old, side) ? row : undefined
@@ -100,37 +101,37 @@ function asOtherKind(old: PlanRow, side: Version): PlanRow | undefined {
  * Finds `old` if its title has passed to another row, the heir: 踏青 is now 春游, and 棋赛 is now 踏青. The table's note
  * leads to 春游. If the titles were retyped, `old` is the row in its own block.
  */
-function afterHandover(old: PlanRow, side: Version): PlanRow | undefined {
+function afterHandover(old: VersionedRow, side: Version): VersionedRow | undefined {
   const [base, [heir]] = [old.version, namesakesIn(side, old)]
   if (heir === undefined || heir.cells === old.cells || namesakesIn(base, old).length > 1) return undefined
-  const isNew = (row: PlanRow): boolean => row.kind === old.kind && namesakesIn(base, row).length === 0
+  const isNew = (row: VersionedRow): boolean => row.kind === old.kind && namesakesIn(base, row).length === 0
   if (hasNote(old, side)) return only(rowsIn(side), (row) => isNew(row) && isRenamedTo(old, row))
   const keepBlocks = ownsBlock(old) && ownsBlock(heir) && rowsOfBlock(base, heir.block).length > 0
   return keepBlocks ? only(rowsOfBlock(side, old.block), isNew) : undefined
 }
 
 /** Whether a match of `matchRows` needs no other sign. The clause that is left of a deleted task may pass for that task. */
-function isCertain(old: PlanRow, row: PlanRow, by: Evidence): boolean {
+function isCertain(old: VersionedRow, row: VersionedRow, by: MatchEvidence): boolean {
   if (old.kind !== row.kind) return false
   if (by === 'title' || by === 'order' || isRenamedTo(old, row)) return true
-  if (!old.entry) return !isDeleted(old, row.version)
-  const isNamedByNote = (one: PlanRow): boolean =>
+  if (!old.entry) return !isNotedAsDeleted(old, row.version)
+  const isNamedByNote = (one: VersionedRow): boolean =>
     namesakesIn(old.version, one).length === 0 && isRenamedTo(old, one)
   if (hasNote(old, row.version) && rowsIn(row.version).some(isNamedByNote)) return false
   const isOwn = ownsBlock(old) && ownsBlock(row)
-  return isDeleted(old, row.version) ? by === 'likeness' && isOwn : by === 'likeness' || isOwn
+  return isNotedAsDeleted(old, row.version) ? by === 'likeness' && isOwn : by === 'likeness' || isOwn
 }
 
-const lettersOf = ({ cells }: PlanRow): string => cells.title.replace(/\P{L}/gu, '')
+const lettersOf = ({ cells }: VersionedRow): string => cells.title.replace(/\P{L}/gu, '')
 
 /** The signs that a row with another title is `old`, from the surest. */
-const SIGNS: ((old: PlanRow, row: PlanRow) => boolean)[] = [
+const SIGNS: ((old: VersionedRow, row: VersionedRow) => boolean)[] = [
   // The table noted that 踏青 is now 春游.
   isRenamedTo,
   // 组织踏青 was retyped as 组织春游, and 组织 has kept its Yjs ids.
   (old, row) =>
     old.block === row.block &&
-    !isDeleted(old, row.version) &&
+    !isNotedAsDeleted(old, row.version) &&
     charactersOf(old).some((id) => charactersOf(row).includes(id)),
   // Only a figure or a value in the title changed: 培训2期 is now 培训12期.
   (old, row) => lettersOf(old) !== '' && lettersOf(old) === lettersOf(row),
@@ -139,32 +140,32 @@ const SIGNS: ((old: PlanRow, row: PlanRow) => boolean)[] = [
 ]
 
 /** Whether a row of another kind is `old`. The sum 预算300元 that is left of a deleted task is not, as it lacks the name. */
-function isConverted(old: PlanRow, row: PlanRow, isGuessed: boolean): boolean {
+function isConverted(old: VersionedRow, row: VersionedRow, isGuessed: boolean): boolean {
   if (isRenamedTo(old, row) || (lettersOf(old) !== '' && lettersOf(old) === lettersOf(row))) return true
   const [name] = sentenceIn(old).clauses
   const hasName = !!name && old.block === row.block && bareWords(sentenceIn(row).words).includes(name)
-  return !isDeleted(old, row.version) && (hasName || (isGuessed && !!row.entry))
+  return !isNotedAsDeleted(old, row.version) && (hasName || (isGuessed && !!row.entry))
 }
 
-function only(rows: Iterable<PlanRow>, test: (row: PlanRow) => boolean): PlanRow | undefined {
+function only(rows: Iterable<VersionedRow>, test: (row: VersionedRow) => boolean): VersionedRow | undefined {
   const [row, other] = [...rows].filter(test)
   return other === undefined ? row : undefined
 }
 
-const mayBecome = (old: PlanRow, row: PlanRow): boolean =>
+const mayBecome = (old: VersionedRow, row: VersionedRow): boolean =>
   old.kind === row.kind &&
-  !isDeleted(old, row.version) &&
+  !isNotedAsDeleted(old, row.version) &&
   (old.block === row.block || (isLoose(old) && isLoose(row)))
 
 export function trailOf(base: Version, side: Version): Trail {
   const [certain, guesses]: [Pairs, Pairs] = [new Map(), new Map()]
   const [lost, fresh] = [new Set(rowsIn(base)), new Set(rowsIn(side))]
-  const pair = (old: PlanRow, row: PlanRow): void => {
+  const pair = (old: VersionedRow, row: VersionedRow): void => {
     certain.set(old, row)
     lost.delete(old)
     fresh.delete(row)
   }
-  const pairBy = (fits: (old: PlanRow, row: PlanRow) => boolean): void => {
+  const pairBy = (fits: (old: VersionedRow, row: VersionedRow) => boolean): void => {
     for (const old of lost) {
       const row = only(fresh, (one) => fits(old, one))
       if (row && only(lost, (one) => fits(one, row))) pair(old, row)
@@ -180,23 +181,28 @@ export function trailOf(base: Version, side: Version): Trail {
   for (const sign of SIGNS) pairBy((old, row) => old.kind === row.kind && sign(old, row))
   // A row has changed its kind only if none of its own kind is left for it.
   pairBy((old, row) => old.kind !== row.kind && isConverted(old, row, guesses.get(old) === row))
-  const rank = (old: PlanRow, row: PlanRow): number =>
+  const rank = (old: VersionedRow, row: VersionedRow): number =>
     2 * Number(guesses.get(old) === row) + Number(old.block === row.block)
-  const candidatesOf = (old: PlanRow): PlanRow[] =>
+  const candidatesOf = (old: VersionedRow): VersionedRow[] =>
     [...fresh].filter((row) => mayBecome(old, row)).sort((a, b) => rank(old, b) - rank(old, a))
   const open = [...lost].filter(({ entry }) => entry)
   return { certain, candidates: new Map(open.map((old) => [old, candidatesOf(old)])) }
 }
 
 /** Pairs `old` with the first of its candidates that no other row has taken. */
-export function guess(pairs: Pairs, { candidates }: Trail, old: PlanRow, { inItsBlock = false } = {}): void {
+export function guess(
+  pairs: Pairs,
+  { candidates }: Trail,
+  old: VersionedRow,
+  { inItsBlock = false } = {},
+): void {
   const taken = new Set(pairs.values())
   const row = candidates.get(old)?.find((one) => !taken.has(one) && (!inItsBlock || one.block === old.block))
   if (row) pairs.set(old, row)
 }
 
 /** What each row of `base` most likely is in `side`. */
-export function follow(base: Version, side: Version): Pairs {
+export function matchingRowsIn(base: Version, side: Version): Pairs {
   const trail = trailOf(base, side)
   for (const old of trail.candidates.keys()) guess(trail.certain, trail, old)
   return trail.certain

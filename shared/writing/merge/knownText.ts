@@ -1,7 +1,7 @@
 /** Rebuilds the text that a change was made for. A suggestion stores only its own blocks, so the others are taken from today. */
 import { READ_AS } from '#shared/plan/blocks/readAs.ts'
 import { plainNodes } from '#shared/text/merge/applying/plainPatch.ts'
-import { withText } from '#shared/text/merge/applying/withText.ts'
+import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
 import { decodeMarks, encodeMarks } from '#shared/text/merge/marks.ts'
 import {
@@ -13,8 +13,8 @@ import {
   type Run,
   textOf,
 } from '#shared/text/merge/node.ts'
-import { type Body, hasId, isHeading, levelOf, until } from '#shared/text/merge/outline.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
+import { type Body, hasId, isHeading, outlineLevel, until } from '#shared/text/merge/outline.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { blockIdsOf, isTable, withRowsOf } from './revert.ts'
 
 /** Today's version of the child at `index` of a stored table, row or cell. A cell's paragraphs may have no ids. */
@@ -33,13 +33,13 @@ function withFormatsOf(now: Node | undefined, old: Node): Node {
   return {
     ...old,
     attrs: { ...Object.fromEntries(formats), ...old.attrs },
-    runs: isPlain ? withText(now, ownText(old)).runs : old.runs,
+    runs: isPlain ? nodeWithText(now, ownText(old)).runs : old.runs,
     children: old.children.map((child, index) => withFormatsOf(twinIn(now, old, index), child)),
   }
 }
 
 /** Today's text, with the change's own blocks as they were when it was made. */
-function asKnownTo({ cell, from }: Pick<Change, 'cell' | 'from'>, body: Body): Body {
+function asKnownTo({ cell, from }: Pick<StoredChange, 'cell' | 'from'>, body: Body): Body {
   if (cell !== null)
     return body.map((node) =>
       node.attrs['id'] === cell
@@ -57,7 +57,7 @@ function asKnownTo({ cell, from }: Pick<Change, 'cell' | 'from'>, body: Body): B
 }
 
 /** Removes a section that a colleague has begun under the heading that the change adds, such as 经费预算. The merge then joins the two. */
-function withoutTwinSection({ from, to, places = [], before = [] }: Change, body: Body): Body {
+function withoutTwinSection({ from, to, places = [], before = [] }: StoredChange, body: Body): Body {
   const old = from.flatMap(idsOf)
   const heading = to.find((node) => !hasId(node, old))
   if (heading === undefined || !isHeading(heading)) return body
@@ -66,11 +66,15 @@ function withoutTwinSection({ from, to, places = [], before = [] }: Change, body
   // A change that also edits blocks stores only their neighbours, so only the blocks up to the next of those can be new.
   const last = body.findLastIndex((node) => hasId(node, old))
   const twin = (old.length === 0 ? body : until(body.slice(last + 1), isKnown)).find(
-    (node) => levelOf(node) === levelOf(heading) && textOf(node) === textOf(heading) && !isKnown(node),
+    (node) =>
+      outlineLevel(node) === outlineLevel(heading) && textOf(node) === textOf(heading) && !isKnown(node),
   )
   if (twin === undefined) return body
   const start = body.indexOf(twin)
-  const own = until(body.slice(start + 1), (node) => levelOf(node) <= levelOf(heading) || isKnown(node))
+  const own = until(
+    body.slice(start + 1),
+    (node) => outlineLevel(node) <= outlineLevel(heading) || isKnown(node),
+  )
   return body.toSpliced(start, own.length + 1)
 }
 
@@ -92,5 +96,5 @@ export function withoutEntryMarks(known: Body, today: Body): Body {
   })
 }
 
-export const knownText = (change: Change, body: Body): Body =>
+export const knownText = (change: StoredChange, body: Body): Body =>
   asKnownTo(change, withoutTwinSection(change, body))

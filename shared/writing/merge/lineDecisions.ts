@@ -23,7 +23,7 @@ import { recordLines } from '../decisions/recordLines.ts'
 import type { Step } from '../change/change.ts'
 import type { ReadText } from '../change/workingCopy.ts'
 import { lineMark } from '../fields/blockText.ts'
-import { locate } from './locate.ts'
+import { locateRows } from './locate.ts'
 import { idsOfLine } from './rows.ts'
 import type { Versioner } from './version.ts'
 import { idsOfRow, type Merge } from './wanted.ts'
@@ -153,7 +153,7 @@ export function pinDecisions(trees: Versions<Tree>, versioner: Versioner): Pinne
       [...blocks].filter((id) => lineKind(id, before) === 'plain' && (keepsLines || isBare(id))),
     )
     const followed = new Set([...blocks, ...SIDES.flatMap((side) => [...followedLines(stored[side])])])
-    for (const [wanted, row] of merge ? locate(merge.all, versioner.read(merged)) : [])
+    for (const [wanted, row] of merge ? locateRows(merge.all, versioner.read(merged)) : [])
       if (idsOfRow(wanted).some((id) => followed.has(id))) for (const id of idsOfLine(row)) blocks.add(id)
     const changes = recordLines({
       text,

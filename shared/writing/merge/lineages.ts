@@ -4,25 +4,25 @@ import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
 import { guess, trailOf } from './follow.ts'
 import { isDropped, isEdited, isTouched } from './rowEdits.ts'
-import { fieldsOf, hasSameValue, type PlanRow, rowsIn, wordsOfLine } from './rows.ts'
+import { fieldsOfRow, hasSameValue, type VersionedRow, rowsIn, wordsOfLine } from './rows.ts'
 import type { Version } from './version.ts'
 
 /** One row in each version that has it. */
-export type Lineage = Versions<PlanRow | undefined> & {
+export type Lineage = Versions<VersionedRow | undefined> & {
   /** A side removed the row's words. Otherwise a side that lacks the row still has them, and the reader finds no row there. */
   isDeleted?: boolean
   /** The side that lacks the row has a new one that may be it, as when 踏青 was retyped as 春游 in a shared cell. */
   isInDoubt?: boolean
 }
 
-const isSameAddition = (a: PlanRow, b: PlanRow): boolean =>
+const isSameAddition = (a: VersionedRow, b: VersionedRow): boolean =>
   a.kind === b.kind &&
   ((a.sum?.role === 'stated' && b.sum?.role === 'stated' && a.cells.title === b.cells.title) ||
     (bareWords(a.cells.title) === bareWords(b.cells.title) &&
-      fieldsOf(a).every((field) => hasSameValue(a, b, field))))
+      fieldsOfRow(a).every((field) => hasSameValue(a, b, field))))
 
 /** The rows that a side added. A sum in an unchanged line is not new, even if the reader has only now made it a row. */
-const addedIn = (base: Version, side: Version, known: Map<PlanRow, PlanRow>): Set<PlanRow> => {
+const addedIn = (base: Version, side: Version, known: Map<VersionedRow, VersionedRow>): Set<VersionedRow> => {
   const old = new Set(known.values())
   return new Set(
     rowsIn(side).filter(
@@ -31,7 +31,7 @@ const addedIn = (base: Version, side: Version, known: Map<PlanRow, PlanRow>): Se
   )
 }
 
-const deletes = (side: Version, followed: Map<PlanRow, PlanRow>, row: PlanRow): boolean =>
+const deletes = (side: Version, followed: Map<VersionedRow, VersionedRow>, row: VersionedRow): boolean =>
   !followed.has(row) && wordsOfLine({ ...row, version: side }) !== wordsOfLine(row)
 
 /**
@@ -39,12 +39,12 @@ const deletes = (side: Version, followed: Map<PlanRow, PlanRow>, row: PlanRow): 
  * to a question: replaced if the other side edited it, and renamed if the other side deleted it.
  */
 function followBoth({ base, ours, theirs }: Versions<Version>): {
-  pairs: Record<Side, Map<PlanRow, PlanRow>>
-  doubts: Set<PlanRow>
+  pairs: Record<Side, Map<VersionedRow, VersionedRow>>
+  doubts: Set<VersionedRow>
 } {
   const trails = { ours: trailOf(base, ours), theirs: trailOf(base, theirs) }
   const pairs = { ours: new Map(trails.ours.certain), theirs: new Map(trails.theirs.certain) }
-  const doubts = new Set<PlanRow>()
+  const doubts = new Set<VersionedRow>()
   for (const side of SIDES) {
     const [trail, others] = [trails[side], trails[opposite(side)].certain]
     for (const old of trail.candidates.keys()) if (!others.has(old)) guess(pairs[side], trail, old)

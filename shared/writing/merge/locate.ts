@@ -2,12 +2,12 @@
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
 import { matchRowsWithEvidence } from '#shared/reading/reader/matchRows.ts'
-import { type PlanRow, rowsIn, sentenceIn, wordsIn } from './rows.ts'
+import { type VersionedRow, rowsIn, sentenceIn, fieldWordsIn } from './rows.ts'
 import type { Version } from './version.ts'
-import type { Wanted } from './wanted.ts'
+import type { WantedRow } from './wanted.ts'
 
 /** The cells that a wanted row should have, such as our new title with their new budget. */
-function cellsOf(wanted: Wanted, row: PlanRow): Cells {
+function cellsOf(wanted: WantedRow, row: VersionedRow): Cells {
   const { base, ours, theirs, values, what } = wanted
   if (base === undefined) return row.cells
   const titled = [ours, theirs].find((one) => one && what !== undefined && sentenceIn(one).words === what)
@@ -17,7 +17,7 @@ function cellsOf(wanted: Wanted, row: PlanRow): Cells {
     return row.cells
   const [target = '', time = '', frequency = '', owners = '', budget = ''] = (
     ['target', 'due', 'frequency', 'owners', 'budget'] as const
-  ).map((field) => wordsIn(values[field] ?? row, field))
+  ).map((field) => fieldWordsIn(values[field] ?? row, field))
   return { title, target, time, frequency, owners, budget }
 }
 
@@ -25,19 +25,21 @@ function cellsOf(wanted: Wanted, row: PlanRow): Cells {
  * Finds each wanted row in a text, which may still have it under any version's title. A row that is to be gone is found
  * only by its title, so that a replay never deletes a neighbour in its place.
  */
-export const locate = (all: readonly Wanted[], version: Version): ReadonlyMap<Wanted, PlanRow> =>
-  locatedIn(all)(version)
+export const locateRows = (
+  all: readonly WantedRow[],
+  version: Version,
+): ReadonlyMap<WantedRow, VersionedRow> => locatedIn(all)(version)
 
-const locatedIn = memoizeWeak((all: readonly Wanted[]) =>
+const locatedIn = memoizeWeak((all: readonly WantedRow[]) =>
   memoizeWeak((version: Version) => search(all, version)),
 )
 
-const takesTitle = ({ base, ours, theirs }: Wanted, old: PlanRow | undefined): boolean =>
+const takesTitle = ({ base, ours, theirs }: WantedRow, old: VersionedRow | undefined): boolean =>
   base?.cells.title !== old?.cells.title &&
   [ours, theirs].some((row) => row?.cells.title === old?.cells.title)
 
-function search(all: readonly Wanted[], version: Version): Map<Wanted, PlanRow> {
-  const found = new Map<Wanted, PlanRow>()
+function search(all: readonly WantedRow[], version: Version): Map<WantedRow, VersionedRow> {
+  const found = new Map<WantedRow, VersionedRow>()
   const left = new Set(rowsIn(version))
   // If 踏青 became 春游 and another row became 踏青, a text without 春游 has the first row under its old title.
   const givers = all.filter(

@@ -7,7 +7,7 @@ import type { Change } from '../change/change.ts'
 import { applyToDoc } from '../doc/applyToDoc.ts'
 import { mergePlans } from './mergePlans.ts'
 
-export type Clash = {
+export type ChangeClash = {
   block: BlockId | null
   field: string | null
   original: string
@@ -16,7 +16,12 @@ export type Clash = {
 }
 
 /** Writes `change` to `current`, or returns its clashes with colleagues' edits. It was made for `base`, which this modifies. */
-export function mergeChange(base: Y.Doc, current: Y.Doc, change: Change, newId: () => BlockId): Clash[] {
+export function mergeChange(
+  base: Y.Doc,
+  current: Y.Doc,
+  change: Change,
+  newId: () => BlockId,
+): ChangeClash[] {
   const before = readTree(base)
   applyToDoc(base, change, newId)
   const { tree, conflicts, subjects } = mergePlans(before, readTree(base), readTree(current))

@@ -5,8 +5,8 @@ import { changedKeys, sameList, sameNode, textOf } from '#shared/text/merge/node
 import type { Tree } from '#shared/text/merge/tree.ts'
 import type { ReadText } from '../change/workingCopy.ts'
 import { pinDecisions } from './lineDecisions.ts'
-import { readVersions } from './replacements.ts'
-import { type Merged, mergeRows } from './rowMerge.ts'
+import { readMergeVersions } from './replacements.ts'
+import { type MergedRows, mergeRows } from './rowMerge.ts'
 import { Versioner } from './version.ts'
 import { mergeOf } from './wanted.ts'
 
@@ -29,7 +29,7 @@ function withNodesOf(base: Tree, side: Tree): Tree {
 }
 
 /** `others` reached the server first, and holds wherever there is a conflict. `known` is any reading of the plan, and only saves time. */
-export function mergePlans(base: Tree, own: Tree, others: Tree, known?: ReadText): Merged {
+export function mergePlans(base: Tree, own: Tree, others: Tree, known?: ReadText): MergedRows {
   const [ours, theirs] = [withNodesOf(base, own), withNodesOf(base, others)]
   if (isSameTree(base, ours) || isSameTree(base, theirs)) {
     const { tree, conflicts } = mergeTrees(base, ours, theirs)
@@ -38,7 +38,7 @@ export function mergePlans(base: Tree, own: Tree, others: Tree, known?: ReadText
   const versioner = new Versioner(seedOf([ours, theirs]), known)
   const { record, ...trees } = pinDecisions({ base, ours, theirs }, versioner)
   const { bodies, ...words } = mergeTrees(trees.base, trees.ours, trees.theirs)
-  const versions = readVersions(versioner, trees, bodies)
+  const versions = readMergeVersions(versioner, trees, bodies)
   const merge = mergeOf(versioner, versions, [versions.theirs, versions.ours])
   const merged = mergeRows(merge, words)
   return { ...merged, tree: record(merged.tree, { merge }) }

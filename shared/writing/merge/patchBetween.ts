@@ -5,7 +5,7 @@ import { trimCommon } from '#shared/text/merge/applying/patchText.ts'
 import { idsOf, type Node, sameNode, withoutSource } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
 import { NODES } from '#shared/text/schema.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { hasSpans } from './revert.ts'
 
 /** A change of table rows also stores this many rows above and below, to find its place later. */
@@ -15,7 +15,7 @@ const differing = (a: Body, b: Body): { start: number; before: Body; after: Body
   trimCommon(a, b, (node) => JSON.stringify(withoutSource(node)))
 
 /** The change of one table: of a cell if only that differs, or else of the rows that do. */
-function tableChange(body: Body, table: Node, wanted: Node): Change {
+function tableChange(body: Body, table: Node, wanted: Node): StoredChange {
   const { start, before, after } = differing(table.children, wanted.children)
   const cells = differing(
     before.flatMap(({ children }) => children),
@@ -41,7 +41,7 @@ function tableChange(body: Body, table: Node, wanted: Node): Change {
 }
 
 /** One change from `body` to `wanted`, since a conflict is chosen as a whole. Null if they are equal. */
-export function patchBetween(body: Body, wanted: Body): Change | null {
+export function patchBetween(body: Body, wanted: Body): StoredChange | null {
   const { before, after } = differing(body, wanted)
   const [[from], [to]] = [before, after]
   if (before.length === 1 && after.length === 1 && from?.type === NODES.table && to?.type === NODES.table)

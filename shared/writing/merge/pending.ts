@@ -2,13 +2,13 @@ import { BlockId } from '#shared/plan/ids.ts'
 import { type Conflict, createConflict, describe } from '#shared/text/merge/merging/conflict.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { frontConflict } from '#shared/text/merge/merging/merge.ts'
-import { type Body, firstIds, hasId, monthsOf } from '#shared/text/merge/outline.ts'
+import { type Body, firstIds, hasId, monthsAttribute } from '#shared/text/merge/outline.ts'
 import { changedKeys } from '#shared/text/merge/node.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import type { ReadText } from '../change/workingCopy.ts'
 import type { Decision } from '#shared/plan/decisions/decision.ts'
-import { type Decisions, isSameDecision, keyOf } from '#shared/plan/decisions/decisions.ts'
+import { type Decisions, isSameDecision, decisionKey } from '#shared/plan/decisions/decisions.ts'
 import { decisionAt } from '#shared/text/decisions.ts'
 import { followsWords } from '#shared/text/period.ts'
 import { mergePlans } from './mergePlans.ts'
@@ -17,12 +17,12 @@ import { Versioner } from './version.ts'
 type Shown = Pick<Conflict, 'kind' | 'ours' | 'theirs'> & Partial<Conflict>
 
 /** What a card shows of a change: its words, or for a moved block its month or its position. */
-function describeChange({ from, to, move, after, places }: Change, current: Body): Shown {
+function describeChange({ from, to, move, after, places }: StoredChange, current: Body): Shown {
   const [theirs, ours] = [describe(from), describe(to)]
   const isTable = [...from, ...to].some(({ children }) => children.length > 0)
   if (move.length === 0 || theirs !== ours) return { kind: isTable ? 'table' : 'text', theirs, ours }
   const before = `${describe(from.slice(0, 1))} → `
-  const [was, month] = [monthsOf(from[0]), monthsOf(to[0])]
+  const [was, month] = [monthsAttribute(from[0]), monthsAttribute(to[0])]
   if (was !== month)
     return { kind: 'attribute', field: 'months', before, theirs: String(was), ours: String(month) }
   const nearest = (ids: readonly string[] = []): string =>
@@ -30,7 +30,7 @@ function describeChange({ from, to, move, after, places }: Change, current: Body
   return { kind: 'position', before, theirs: nearest(after), ours: nearest(places?.[0]?.above) }
 }
 
-function toConflict(patch: Change, current: Body): Conflict {
+function toConflict(patch: StoredChange, current: Body): Conflict {
   const shown = describeChange(patch, current)
   const block = BlockId.safeParse(patch.cell ?? firstIds(patch.from)[0] ?? patch.after[0]).data ?? null
   return createConflict({ ...shown, base: shown.theirs, block, patch })
@@ -49,7 +49,7 @@ export function listChanges(
   base: Tree,
   ours: Tree,
   current: Tree,
-  undoesOthers?: (change: Change) => boolean,
+  undoesOthers?: (change: StoredChange) => boolean,
   known?: ReadText,
 ): Conflict[] {
   const { tree, conflicts } = mergePlans(base, ours, current, known)
@@ -62,7 +62,7 @@ export function listChanges(
       return false
     // The merge also stores what the reader would have followed by itself.
     shown ??= new Versioner('', known).shown(current).front.decisions ?? {}
-    return !(field in tree.front) || !isSameDecision(shown[keyOf(decision)], decision)
+    return !(field in tree.front) || !isSameDecision(shown[decisionKey(decision)], decision)
   }
   return [
     ...changedKeys(current.front, tree.front)

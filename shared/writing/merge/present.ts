@@ -49,7 +49,7 @@ function valueIn({ front, body }: Tree, conflict: Conflict): string | undefined 
 }
 
 /** Changes whenever an edit could change what a conflict's card says. */
-export const stampOf = (tree: Tree, conflict: Conflict): string =>
+export const conflictStamp = (tree: Tree, conflict: Conflict): string =>
   JSON.stringify([
     passageOf(tree.body, conflict).map((node) => [node.type, node.attrs, textOf(node)]),
     valueIn(tree, conflict),

@@ -3,8 +3,8 @@ import { bareWords } from '#shared/plan/compare/similarity.ts'
 import { mapVersions, sameList, textOf, type Versions } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
-import { type PlanRow, rowsIn } from './rows.ts'
-import { blockIn, type Version, type Versioner } from './version.ts'
+import { type VersionedRow, rowsIn } from './rows.ts'
+import { blocksByIdIn, type Version, type Versioner } from './version.ts'
 
 /** Takes the blocks of `replaced` that have other words, or ， for a comma. Other new punctuation may only come from moved labels. */
 const withReplacedWords = (body: Body, replaced: Body): Body =>
@@ -16,7 +16,7 @@ const withReplacedWords = (body: Body, replaced: Body): Body =>
     return bareWords(before) === bareWords(after) && !isConverted ? old : node
   })
 
-const valuesOf = (rows: readonly PlanRow[]): string =>
+const valuesOf = (rows: readonly VersionedRow[]): string =>
   rows.map(({ cells }) => `${cells.time.replace(/\d{4}/gu, '')} ${cells.owners}`).join()
 
 /** Whether a replacement gave rows other times or owners, as 5月 → 6月 does. */
@@ -31,14 +31,14 @@ function changesValues(base: Version, replaced: Version): boolean {
 /** Whether what looks like a replacement is edits of rows: two tasks that got one new owner, or that changed places. */
 function areRowEdits(replaced: Version, { base, ours, theirs }: Versions<Version>): boolean {
   const losesTitle = rowsIn(base).some(({ block, cells: { title } }) => {
-    const has = (version: Version): boolean => blockIn(version).get(block)?.text.includes(title) === true
+    const has = (version: Version): boolean => blocksByIdIn(version).get(block)?.text.includes(title) === true
     return has(ours) && has(theirs) && !has(replaced)
   })
   return losesTitle || changesValues(base, replaced)
 }
 
 /** `bodies` are the three texts with both sides' replacements. */
-export function readVersions(
+export function readMergeVersions(
   versioner: Versioner,
   trees: Versions<Tree>,
   bodies: Versions<Body>,

@@ -1,39 +1,39 @@
 /** Writes wanted rows with the table's own operations, such as "set this task's budget to 900元". */
 import type { BlockId } from '#shared/plan/ids.ts'
 import { paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
-import type { Changes } from '../fields/rewrite.ts'
+import type { ChangedWords } from '../fields/rewrite.ts'
 import type { Operation, RowRef } from '../operations.ts'
 import { writeInMerge } from '../write.ts'
-import { locate } from './locate.ts'
+import { locateRows } from './locate.ts'
 import { missingMoves } from './order.ts'
 import { hasChosenKind } from './rowEdits.ts'
 import {
-  fieldsOf,
+  fieldsOfRow,
   hasSameValue,
   hasSum,
-  type PlanRow,
+  type VersionedRow,
   rowsIn,
   sentenceIn,
-  withoutNumber,
-  wordsIn,
+  withoutParagraphNumber,
+  fieldWordsIn,
 } from './rows.ts'
-import { blockIn, type Version, type Versioner } from './version.ts'
-import type { Merge, Wanted } from './wanted.ts'
+import { blocksByIdIn, type Version, type Versioner } from './version.ts'
+import type { Merge, WantedRow } from './wanted.ts'
 
-type Found = ReadonlyMap<Wanted, PlanRow>
-type Round = (wanted: Wanted, found: Found, version: Version) => Operation[]
+type Found = ReadonlyMap<WantedRow, VersionedRow>
+type Round = (wanted: WantedRow, found: Found, version: Version) => Operation[]
 
-const refOf = ({ block, kind, index }: PlanRow): RowRef => ({ block, kind, index })
+const refOf = ({ block, kind, index }: VersionedRow): RowRef => ({ block, kind, index })
 
-const isStated = (row: PlanRow | undefined): boolean => row?.sum?.role === 'stated'
+const isStated = (row: VersionedRow | undefined): boolean => row?.sum?.role === 'stated'
 
 /** The fields in which `row` lacks the wanted value. With `byWords`, 3000元 for 0.3万元 counts too. */
-function changesOf({ values }: Wanted, row: PlanRow, byWords: boolean): Changes {
+function changesOf({ values }: WantedRow, row: VersionedRow, byWords: boolean): ChangedWords {
   return Object.fromEntries(
-    fieldsOf(row).flatMap((field) => {
+    fieldsOfRow(row).flatMap((field) => {
       const source = values[field] ?? row
-      const words = wordsIn(source, field)
-      const differs = !hasSameValue(source, row, field) || (byWords && words !== wordsIn(row, field))
+      const words = fieldWordsIn(source, field)
+      const differs = !hasSameValue(source, row, field) || (byWords && words !== fieldWordsIn(row, field))
       return differs ? [[field, words]] : []
     }),
   )
@@ -56,7 +56,7 @@ const rewording: Round = (wanted, found) => {
   if (row === undefined || what === undefined) return []
   // The row keeps the 2、 that it has in this text.
   const { words } = sentenceIn(row)
-  const numbered = (paragraphNumber(words)?.text ?? '') + withoutNumber(what)
+  const numbered = (paragraphNumber(words)?.text ?? '') + withoutParagraphNumber(what)
   return numbered === words
     ? []
     : [{ type: 'set', entry: refOf(row), changes: { what: numbered }, isInWords: true }]
@@ -76,8 +76,8 @@ const setting =
   }
 
 /** Whether an entry belongs in a paragraph or a line of goals that the text has. The writer would add it somewhere else. */
-const isClause = ({ entry, block }: PlanRow, version: Version): boolean =>
-  !!entry && ['paragraph', 'goal'].includes(blockIn(version).get(block)?.kind ?? '')
+const isClause = ({ entry, block }: VersionedRow, version: Version): boolean =>
+  !!entry && ['paragraph', 'goal'].includes(blocksByIdIn(version).get(block)?.kind ?? '')
 
 const adding =
   (newId: Versioner['newId']): Round =>
@@ -85,23 +85,23 @@ const adding =
     const { model, what } = wanted
     // If every version has the row, its words are there and only misread, so adding it would double them.
     if (model === undefined || found.has(wanted) || (wanted.base && wanted.ours && wanted.theirs)) return []
-    if (isStated(model)) return [{ type: 'budget', words: wordsIn(model, 'budget') }]
+    if (isStated(model)) return [{ type: 'budget', words: fieldWordsIn(model, 'budget') }]
     const { block, index } = model
     // A dismissed sum must not be added as a cost, nor a sum that the text already has.
     if (index < 0 || hasSum(version, model)) return []
-    const blocks = blockIn(version)
+    const blocks = blocksByIdIn(version)
     if (isClause(model, version)) return []
     return [addition(model, what, blocks.has(block) ? newId() : block, version)]
   }
 
 /** The operation that adds a side's row, near the last row before it whose block this text has. */
-function addition(model: PlanRow, what: string | undefined, id: BlockId, version: Version): Operation {
+function addition(model: VersionedRow, what: string | undefined, id: BlockId, version: Version): Operation {
   const { kind, entry } = model
   const mates = rowsIn(model.version).filter((row) => row.kind === kind)
   const near = mates
     .slice(0, mates.indexOf(model) + 1)
-    .findLast((row) => blockIn(version).has(row.block))?.block
-  const values = fieldsOf(model).map((field) => [field, wordsIn(model, field)] as const)
+    .findLast((row) => blocksByIdIn(version).has(row.block))?.block
+  const values = fieldsOfRow(model).map((field) => [field, fieldWordsIn(model, field)] as const)
   // An item's time is passed as `months`, so that it gets no 5月 in its words under the heading 5月.
   const own = values.filter(([field, words]) => words !== '' && (field !== 'due' || kind === 'goal'))
   const changes = { what: what ?? sentenceIn(model).words, ...Object.fromEntries(own) }
@@ -109,7 +109,7 @@ function addition(model: PlanRow, what: string | undefined, id: BlockId, version
 }
 
 /** The moves that give the scope's rows the order that a side gave them. Where the writer refuses one, its neighbour may move instead. */
-function reorderings(all: readonly Wanted[], scope: readonly Wanted[], found: Found): Operation[] {
+function reorderings(all: readonly WantedRow[], scope: readonly WantedRow[], found: Found): Operation[] {
   return missingMoves(all, found).flatMap(({ wanted, place, other }): Operation[] => {
     const [own, beside] = [found.get(wanted), found.get(other)]
     if (!own || !beside || !(scope.includes(wanted) || scope.includes(other))) return []
@@ -128,7 +128,7 @@ const MAX_MOVES = 8
  * Writes the rows of `scope`, which is a part of `all`. Totals and row numbers are left as they are. The caller checks
  * the result, because the writer may refuse an operation.
  */
-export function replay({ versioner, all }: Merge, start: Version, scope: readonly Wanted[]): Version {
+export function replayRows({ versioner, all }: Merge, start: Version, scope: readonly WantedRow[]): Version {
   if (scope.length === 0) return start
   let version = start
   const run = (operations: readonly Operation[]): boolean => {
@@ -138,7 +138,7 @@ export function replay({ versioner, all }: Merge, start: Version, scope: readonl
     version = versioner.apply(version, { steps: steps.slice(0, firstDerived), decisions })
     return steps.length > 0
   }
-  let found = locate(all, version)
+  let found = locateRows(all, version)
   // A renamed sentence may have old values, so the fields come after it. The last round restores any that another field displaced.
   for (const round of [
     deleting,
@@ -148,12 +148,12 @@ export function replay({ versioner, all }: Merge, start: Version, scope: readonl
     setting(true),
     setting(false),
   ])
-    if (run(scope.flatMap((wanted) => round(wanted, found, version)))) found = locate(all, version)
+    if (run(scope.flatMap((wanted) => round(wanted, found, version)))) found = locateRows(all, version)
   for (
     let moves = 0;
     moves < MAX_MOVES && reorderings(all, scope, found).some((move) => run([move]));
     moves++
   )
-    found = locate(all, version)
+    found = locateRows(all, version)
   return version
 }

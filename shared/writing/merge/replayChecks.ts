@@ -19,12 +19,12 @@ import {
 import { splitTokens } from '#shared/text/merge/tokens.ts'
 import { findDeviations, spoilsOthers } from './deviations.ts'
 import type { Cover } from './disputes.ts'
-import { locate } from './locate.ts'
-import { replay } from './replay.ts'
-import { blockNodes, isNamed, revert } from './revert.ts'
-import { fieldsOf, idsOfLine, serialsIn, wordsIn } from './rows.ts'
-import { blockIn, type Version } from './version.ts'
-import { isTotal, type Merge, mergeRow, versionsOf, type Wanted } from './wanted.ts'
+import { locateRows } from './locate.ts'
+import { replayRows } from './replay.ts'
+import { blockNodes, hasAnyBlockId, revert } from './revert.ts'
+import { fieldsOfRow, idsOfLine, serialsIn, fieldWordsIn } from './rows.ts'
+import { blocksByIdIn, type Version } from './version.ts'
+import { isTotal, type Merge, mergeRow, rowsOfLineage, type WantedRow } from './wanted.ts'
 
 const FORMAT = /^(?:textAlign|indent|page|level|list|fix\w*|columnRole)$/u
 /** The 2. or 2、 before a task, which follows from its position. */
@@ -68,20 +68,20 @@ const outlineOf = (version: Version, ignored: string): string[] =>
   )
 
 /** The words of these rows' values. The writer may put 900元 into the sentence in one text, and into a label in another. */
-const valuesOf = (rows: readonly Wanted[]): string =>
+const valuesOf = (rows: readonly WantedRow[]): string =>
   rows
-    .flatMap(versionsOf)
-    .flatMap((row) => [row.sum?.sum.quote, ...fieldsOf(row).map((field) => wordsIn(row, field))])
+    .flatMap(rowsOfLineage)
+    .flatMap((row) => [row.sum?.sum.quote, ...fieldsOfRow(row).map((field) => fieldWordsIn(row, field))])
     .join('\n')
 
-const hasRows = (all: readonly Wanted[], version: Version, rows: readonly Wanted[]): boolean =>
+const hasRows = (all: readonly WantedRow[], version: Version, rows: readonly WantedRow[]): boolean =>
   !findDeviations(all, version).some(({ wanted, what }) => what !== 'wording' && rows.includes(wanted))
 
 const lettersOf = ({ tree }: Version): string => tree.body.map(textOf).join('\n').replace(LIST_NUMBER, '')
 
 /** Whether each of these blocks has one type in both texts. No row shows that an item was made a heading. */
 const haveSameTypes = (a: Version, b: Version, ids: ReadonlySet<string>): boolean =>
-  [...ids].every((id) => new Set([a, b].flatMap((one) => blockIn(one).get(id)?.kind ?? [])).size < 2)
+  [...ids].every((id) => new Set([a, b].flatMap((one) => blocksByIdIn(one).get(id)?.kind ?? [])).size < 2)
 
 /**
  * Whether a side's edits of some blocks can be replayed exactly: taking them back and replaying them gives that side's
@@ -98,7 +98,7 @@ export function isReplayable(merge: Merge, cover: Cover, name: Side, { toTheLett
   )
   const [all, rows] = [[...alone.values()], cover.rows.flatMap((wanted) => alone.get(wanted) ?? [])]
   const start = merge.versioner.withBody(side, revert(side.tree.body, base.tree.body, cover.ids))
-  const written = replay({ ...merge, all }, start, rows)
+  const written = replayRows({ ...merge, all }, start, rows)
   // If the replay wrote nothing, even a label that differs was typed.
   const isLiteral =
     toTheLetter ||
@@ -120,7 +120,7 @@ function keepsTheirWords(
   const tokensIn = (version: Version): Map<string, string[]> =>
     Map.groupBy(
       blockNodes(version.tree.body)
-        .filter((node) => isNamed(node, ids))
+        .filter((node) => hasAnyBlockId(node, ids))
         .flatMap((node) => proseOf(version, node, ignored)),
       String,
     )
@@ -137,7 +137,7 @@ function keepsTheirWords(
 type Leeway = {
   /** The text before the replay. A row elsewhere that deviated there is not the replay's fault, nor is an `excused` one. */
   before: Version
-  excused?: readonly Wanted[]
+  excused?: readonly WantedRow[]
   /** Words that may come or go, such as the two names of a contested row. */
   words?: string
 }
@@ -145,7 +145,7 @@ type Leeway = {
 /** Whether a replay gave the cover's rows, spoilt no other row, and neither lost nor invented a word. */
 export function isFaithful(merge: Merge, result: Version, { ids, rows }: Cover, leeway: Leeway): boolean {
   const { before, excused = rows, words = '' } = leeway
-  const found = locate(merge.all, result)
+  const found = locateRows(merge.all, result)
   const blocks = new Set([...ids, ...rows.flatMap((wanted) => idsOfLine(found.get(wanted)))])
   return (
     hasRows(merge.all, result, rows) &&

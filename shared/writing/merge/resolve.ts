@@ -4,7 +4,7 @@ import {
   allAbout,
   type Decisions,
   decisionsOf,
-  keyOf,
+  decisionKey,
   printDecision,
 } from '#shared/plan/decisions/decisions.ts'
 import { sumDecision } from '#shared/plan/decisions/parts.ts'
@@ -50,7 +50,7 @@ function frontVersions(tree: Tree, field: string, conflict: Conflict): Record<Si
     key: frontKeyOf(subject),
     ours: print(read(decisionAt(field, ours))),
     theirs: print(read(decisionAt(field, theirs))),
-    now: print(versioner.shown(tree).front.decisions?.[keyOf(subject)]),
+    now: print(versioner.shown(tree).front.decisions?.[decisionKey(subject)]),
   }
 }
 

@@ -20,7 +20,7 @@ import {
   textOf,
   withoutSource,
 } from '#shared/text/merge/node.ts'
-import { type Body, hasId, monthsOf } from '#shared/text/merge/outline.ts'
+import { type Body, hasId, monthsAttribute } from '#shared/text/merge/outline.ts'
 import { marksPerUnit } from '#shared/text/merge/tokens.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
@@ -28,7 +28,7 @@ import { NODES } from '#shared/text/schema.ts'
 import { applyToPlan } from './applyToPlan.ts'
 
 /** The `text` that stood at `from` in the block at `index` of an earlier text. */
-export type Passage = { index: number; from: number; text: string }
+export type RemovedPassage = { index: number; from: number; text: string }
 
 type Placed = { block: Block; from: number; to: number }
 /** One of a block's paragraphs, and where it starts in the block's text. A cell or a list item can have several. */
@@ -111,7 +111,8 @@ function withBlock(earlier: Body, body: Body, passage: Placed): Body {
   const keepsKind = old !== undefined && old.children.length === 0 && isWhole(passage)
   const { type, attrs } = keepsKind ? old : createNode(NODES.paragraph)
   const isOwn = (name: string): boolean =>
-    !name.startsWith('list') && (name !== 'monthHeading' || monthsOf(old) !== monthsOf(body[place - 1]))
+    !name.startsWith('list') &&
+    (name !== 'monthHeading' || monthsAttribute(old) !== monthsAttribute(body[place - 1]))
   const kept = Object.fromEntries(Object.entries(attrs).filter(([name]) => isOwn(name)))
   return body.toSpliced(place, 0, { ...createNode(type, { ...kept, id }), runs: formatted(earlier, passage) })
 }
@@ -138,7 +139,7 @@ function merged(earlier: Body, tree: Tree, blocks: readonly Block[]): Tree | nul
 }
 
 /** Writes to `doc`. `earlier` is the text just before the passages were deleted. */
-export function restorePassages(doc: Y.Doc, earlier: Y.Doc, passages: readonly Passage[]): void {
+export function restorePassages(doc: Y.Doc, earlier: Y.Doc, passages: readonly RemovedPassage[]): void {
   const [blocks, { body: source }] = [blocksWithImages(earlier), readTree(earlier)]
   const placed = passages.flatMap(({ index, from, text }): Placed[] => {
     const block = blocks[index]

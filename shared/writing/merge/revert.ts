@@ -26,7 +26,7 @@ export function differingCells(from: Body, to: Body): string[] {
   return [...ids].filter((id) => texts[0]?.get(id) !== texts[1]?.get(id))
 }
 
-export const isNamed = (node: Node, ids: Ids): boolean => blockIdsOf(node).some((id) => ids.has(id))
+export const hasAnyBlockId = (node: Node, ids: Ids): boolean => blockIdsOf(node).some((id) => ids.has(id))
 
 /**
  * Replaces the nodes that pass `isOwn` by those of `source`. One that has not moved keeps its place, so a 合计 stays
@@ -79,7 +79,7 @@ const shapeOf = (table: Node): string =>
 
 export const twinOf = (table: Node, body: Body): Node | undefined => {
   const ids = new Set(blockIdsOf(table))
-  return body.find((other) => isTable(other) && isNamed(other, ids))
+  return body.find((other) => isTable(other) && hasAnyBlockId(other, ids))
 }
 
 /** Whether a table can only be reverted whole, because its two versions differ in their columns or merged cells. */
@@ -92,20 +92,20 @@ export function withRowsOf(table: Node, part: Node): Node {
   const ids = new Set(blockIdsOf(part))
   return hasSpans(part)
     ? part
-    : { ...table, children: replaceNamed(table.children, part.children, (row) => isNamed(row, ids)) }
+    : { ...table, children: replaceNamed(table.children, part.children, (row) => hasAnyBlockId(row, ids)) }
 }
 
 /** `ids` with all other blocks that `revert` would replace along with them. */
 export function revertedIds(target: Body, source: Body, ids: Ids): Set<string> {
   // A paragraph that was put into a list is a block under its item's id, and must return under its own.
-  const listed = [...target, ...source].filter((node) => 'listItem' in node.attrs && isNamed(node, ids))
+  const listed = [...target, ...source].filter((node) => 'listItem' in node.attrs && hasAnyBlockId(node, ids))
   const all = new Set([...ids, ...listed.flatMap(idsOf)])
   for (const table of target.filter(isTable)) {
     const twin = twinOf(table, source) ?? table
     const units = goesWhole(table, twin)
       ? [{ ...table, children: [table, twin] }]
       : [table, twin].flatMap(({ children }) => children)
-    for (const unit of units) if (isNamed(unit, ids)) for (const id of blockIdsOf(unit)) all.add(id)
+    for (const unit of units) if (hasAnyBlockId(unit, ids)) for (const id of blockIdsOf(unit)) all.add(id)
   }
   return all
 }
@@ -114,14 +114,14 @@ export function revert(target: Body, source: Body, named: Ids): Body {
   const ids = revertedIds(target, source, named)
   const withRows = target.map((node) => {
     const twin = isTable(node) ? twinOf(node, source) : undefined
-    if (twin === undefined || !(isNamed(node, ids) || isNamed(twin, ids))) return node
+    if (twin === undefined || !(hasAnyBlockId(node, ids) || hasAnyBlockId(twin, ids))) return node
     const rows = goesWhole(node, twin)
       ? twin.children
-      : replaceNamed(node.children, twin.children, (row) => isNamed(row, ids))
+      : replaceNamed(node.children, twin.children, (row) => hasAnyBlockId(row, ids))
     return sameList(rows, node.children, sameNode) ? node : { ...node, children: rows }
   })
   const isOwn = (node: Node): boolean =>
-    isNamed(node, ids) && !(isTable(node) && twinOf(node, source) && twinOf(node, target))
+    hasAnyBlockId(node, ids) && !(isTable(node) && twinOf(node, source) && twinOf(node, target))
   const body = mergeNumbered({ base: source, ours: withRows, theirs: source }, ({ base, ours }) =>
     replaceNamed(ours, base, isOwn),
   )

@@ -3,51 +3,60 @@ import { type FieldName, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { bareWords, similarity } from '#shared/plan/compare/similarity.ts'
-import { decidedRole, refOf, rowState } from '#shared/plan/decisions/parts.ts'
+import { decidedRole, partRefOf, rowState } from '#shared/plan/decisions/parts.ts'
 import { frontKeyOf } from '#shared/text/decisionKeys.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { mergeSentence } from '#shared/text/merge/merging/merge.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
-import { type Edit, editsBetween } from '#shared/text/suggestion.ts'
+import { type WordingEdit, wordingEditsBetween } from '#shared/text/suggestion.ts'
 import { isRenamedInTable } from './follow.ts'
-import { fieldsOf, hasSameValue, type PlanRow, sentenceIn, wordsIn, wordsOfLine } from './rows.ts'
+import {
+  fieldsOfRow,
+  hasSameValue,
+  type VersionedRow,
+  sentenceIn,
+  fieldWordsIn,
+  wordsOfLine,
+} from './rows.ts'
 import { decidedIn } from './version.ts'
 
-export const isTouched = (base: PlanRow | undefined, row: PlanRow | undefined): boolean =>
+export const isTouched = (base: VersionedRow | undefined, row: VersionedRow | undefined): boolean =>
   base === undefined || row === undefined ? base !== row : wordsOfLine(base) !== wordsOfLine(row)
 
-const unlabelledLine = memoizeWeak((row: PlanRow): string => bareWords(withoutLabelled(wordsOfLine(row))))
+const unlabelledLine = memoizeWeak((row: VersionedRow): string =>
+  bareWords(withoutLabelled(wordsOfLine(row))),
+)
 
 /** Whether only the extent of a row's sentence changed. A label in the middle of a sentence makes the reader end the row there. */
-const onlyReachesElsewhere = (base: PlanRow, row: PlanRow): boolean =>
+const onlyReachesElsewhere = (base: VersionedRow, row: VersionedRow): boolean =>
   base.block === row.block &&
   unlabelledLine(row).includes(bareWords(withoutLabelled(sentenceIn(base).words))) &&
   unlabelledLine(base).includes(bareWords(withoutLabelled(sentenceIn(row).words)))
 
-export const isReworded = (base: PlanRow, row: PlanRow): boolean =>
+export const isReworded = (base: VersionedRow, row: VersionedRow): boolean =>
   isTouched(base, row) &&
   sentenceIn(base).words !== sentenceIn(row).words &&
   sentenceIn(base).gist !== sentenceIn(row).gist &&
   !onlyReachesElsewhere(base, row)
 
-export const hasOtherValue = (base: PlanRow | undefined, row: PlanRow, field: FieldName): boolean =>
+export const hasOtherValue = (base: VersionedRow | undefined, row: VersionedRow, field: FieldName): boolean =>
   base === undefined || !hasSameValue(base, row, field)
 
 /** Whether a member made a row a goal or an item. It does not count if the reader only takes her new words for one. */
-export const changesKind = (base: PlanRow, row: PlanRow | undefined): boolean =>
+export const changesKind = (base: VersionedRow, row: VersionedRow | undefined): boolean =>
   !!row?.entry &&
   row.kind !== base.kind &&
   (isMarked(row.entry) || (!base.entry && (row.entry.source === 'block' || row.block !== base.block)))
 
-export const hasChosenKind = ({ base, ours, theirs }: Versions<PlanRow | undefined>): boolean =>
+export const hasChosenKind = ({ base, ours, theirs }: Versions<VersionedRow | undefined>): boolean =>
   !!base && [ours, theirs].some((row) => changesKind(base, row))
 
 /** Whether a conflict is about keeping or dropping this goal or item. */
-export const isAboutRow = ({ field }: Conflict, { entry }: PlanRow): boolean =>
-  !!entry && field === frontKeyOf({ about: 'row', ...refOf(entry) })
+export const isAboutRow = ({ field }: Conflict, { entry }: VersionedRow): boolean =>
+  !!entry && field === frontKeyOf({ about: 'row', ...partRefOf(entry) })
 
 /** Whether a member dropped a goal or an item, or dismissed a sum. Its words stay in the text. */
-export function isDropped(row: PlanRow | undefined): boolean {
+export function isDropped(row: VersionedRow | undefined): boolean {
   if (!row || !decidedIn(row.version).has(row.block)) return false
   const { entry, sum, version } = row
   if (sum) return decidedRole(sum.sum, version.decisions) === 'leftOut'
@@ -55,42 +64,44 @@ export function isDropped(row: PlanRow | undefined): boolean {
 }
 
 /** A base that is rebuilt for Use mine has today's `front`, so it does not show that a drop came later. */
-const isDroppedSince = (base: PlanRow, row: PlanRow): boolean =>
+const isDroppedSince = (base: VersionedRow, row: VersionedRow): boolean =>
   isDropped(row) && !isDropped(base) && base.version.tree.front !== row.version.tree.front
 
 /** A change of kind clashes with what the new kind cannot hold: another kind, a drop, or a task's new frequency in a goal. */
-export const clashesWithKind = (base: PlanRow, changed: PlanRow, other: PlanRow): boolean =>
+export const clashesWithKind = (base: VersionedRow, changed: VersionedRow, other: VersionedRow): boolean =>
   changesKind(base, changed) &&
   changed.kind !== other.kind &&
   (changesKind(base, other) ||
     (isDroppedSince(base, other) && !isDropped(changed)) ||
-    fieldsOf(other).some((field) => !fieldsOf(changed).includes(field) && hasOtherValue(base, other, field)))
+    fieldsOfRow(other).some(
+      (field) => !fieldsOfRow(changed).includes(field) && hasOtherValue(base, other, field),
+    ))
 
 /**
  * Whether a side edited a row, which contests the other side's deleting it. Retyping the heading 5月 above the row is no
  * such edit, but moving the row to another month's cell is.
  */
-export const isEdited = (base: PlanRow, row: PlanRow, isDerived: boolean): boolean =>
+export const isEdited = (base: VersionedRow, row: VersionedRow, isDerived: boolean): boolean =>
   changesKind(base, row) ||
   ((isTouched(base, row) || base.block !== row.block) &&
     (isReworded(base, row) ||
       base.cells.time !== row.cells.time ||
-      (!isDerived && fieldsOf(row).some((field) => hasOtherValue(base, row, field)))))
+      (!isDerived && fieldsOfRow(row).some((field) => hasOtherValue(base, row, field)))))
 
 /** The sides that reworded a row. */
-export const rewordersOf = ({ base, ...sides }: Versions<PlanRow | undefined>): Side[] =>
+export const rewordersOf = ({ base, ...sides }: Versions<VersionedRow | undefined>): Side[] =>
   SIDES.filter((side) => base && sides[side] && isReworded(base, sides[side]))
 
 /** Whether we retyped a value in the row's sentence: 预算800元. Writing it as a label would leave the old figure standing. */
 export function hasValueInSentence(
-  { base, ours }: Versions<PlanRow | undefined>,
+  { base, ours }: Versions<VersionedRow | undefined>,
   field: FieldName | 'what',
 ): boolean {
   if (!base || !ours || field === 'what' || field === 'due') return false
   const { words } = sentenceIn(ours)
   return (
     words !== sentenceIn(base).words &&
-    withoutLabelled(words).includes(wordsIn(ours, field)) &&
+    withoutLabelled(words).includes(fieldWordsIn(ours, field)) &&
     !isReworded(base, ours)
   )
 }
@@ -112,17 +123,17 @@ const areTwoNames = (old: string, ours: string, theirs: string): boolean =>
 /** Whether both sides put new words at one place of a clause: 春季歌会 and 秋季歌会. Two new clauses can both hold. */
 function haveRivalWords(old: string, ours: string, theirs: string): boolean {
   const [own = [], others = []] = [ours, theirs].map((words) =>
-    editsBetween(old, words).filter(
+    wordingEditsBetween(old, words).filter(
       ({ from, insert }) => /^[\p{L} ]+$/u.test(insert) && !/\p{P}\s*$/u.test(old.slice(0, from)),
     ),
   )
-  const adjoin = (a: Edit, b: Edit): boolean =>
+  const adjoin = (a: WordingEdit, b: WordingEdit): boolean =>
     old.slice(Math.min(a.to, b.to), Math.max(a.from, b.from)).trim() === ''
   return own.some((a) => others.some((b) => adjoin(a, b) && a.insert !== b.insert))
 }
 
 /** The sentence with both sides' words; null if they changed the same ones, and undefined if neither reworded it. */
-export function mergedSentence(rows: Versions<PlanRow>): string | null | undefined {
+export function mergedSentence(rows: Versions<VersionedRow>): string | null | undefined {
   const [side, second] = SIDES.filter((one) => isReworded(rows.base, rows[one]))
   if (side === undefined) return undefined
   const [old, own, other] = [sentenceIn(rows.base), sentenceIn(rows[side]), sentenceIn(rows[opposite(side)])]

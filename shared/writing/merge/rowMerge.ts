@@ -7,27 +7,27 @@
  * 4. Merge the words again without our edits of the replayed and asked disputes, and then replay (replay.ts).
  * 5. Check each replay, and write its choices (choices.ts). If that fails, choose again without replaying.
  */
-import type { Conflict, Report } from '#shared/text/merge/merging/conflict.ts'
+import type { Conflict, MergeLog } from '#shared/text/merge/merging/conflict.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { mapVersions, sameValue, SIDES, type Versions } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
-import { blockChoice, type Choice, contestChoices, withOurRoles } from './choices.ts'
+import { blockChoice, type ContestedChoice, contestChoices, withOurRoles } from './choices.ts'
 import { mergeDecisions, withKeptCosts, withOurSums, withoutVoidNotes } from './decisions.ts'
 import { withDerived } from './derived.ts'
 import { type Dispute, findDisputes } from './disputes.ts'
-import { replay } from './replay.ts'
+import { replayRows } from './replay.ts'
 import { isFaithful } from './replayChecks.ts'
 import { revert } from './revert.ts'
-import { isSettled, withoutDerivedEdits } from './settled.ts'
+import { isSettledByRows, withoutDerivedEdits } from './settled.ts'
 import { joinTwinSections } from './twinSections.ts'
 import type { Version } from './version.ts'
 import type { Contested, Merge } from './wanted.ts'
-import { chooseWay, type Way } from './ways.ts'
+import { chooseWay, type MergeStrategy } from './ways.ts'
 
-type Words = Report & { tree: Tree }
-type Attempt = Report & { version: Version }
+type Words = MergeLog & { tree: Tree }
+type Attempt = MergeLog & { version: Version }
 
-export type Merged = Words & {
+export type MergedRows = Words & {
   /** What each conflict of rows is about, such as `budget`. */
   subjects: ReadonlyMap<Conflict, Contested>
   /** Whether the rows settled something that the words could not, such as two changes of one total. */
@@ -45,11 +45,13 @@ function attempt(merge: Merge, words: Words, replayed?: readonly Dispute[]): Att
   const read = merge.versioner.read({ ...words.tree, body: joinTwinSections(words.tree.body, trees) })
   const rows = new Set(replayed?.flatMap(({ cover }) => cover.rows))
   const decided = withDecisions(merge, read)
-  const written = replayed ? withKeptCosts(merge, replay(merge, decided.version, [...rows])) : decided.version
+  const written = replayed
+    ? withKeptCosts(merge, replayRows(merge, decided.version, [...rows]))
+    : decided.version
   const derived = withDerived(merge, written)
   const { version, conflicts } =
     derived.version === decided.version ? decided : withDecisions(merge, derived.version)
-  const open = words.conflicts.filter((conflict) => !isSettled(merge.all, version, conflict))
+  const open = words.conflicts.filter((conflict) => !isSettledByRows(merge.all, version, conflict))
   return { version, conflicts: [...open, ...derived.conflicts, ...conflicts] }
 }
 
@@ -60,7 +62,11 @@ function mergeWithout(disputes: readonly Dispute[], { base, ours, theirs }: Vers
 }
 
 /** Adds the choices' conflicts. Two rows in the same words, an item and its goal, can give one change, which is asked once. */
-function withChoices(merge: Merge, result: Attempt, choices: Choice[]): Omit<Merged, 'isReplayed'> {
+function withChoices(
+  merge: Merge,
+  result: Attempt,
+  choices: ContestedChoice[],
+): Omit<MergedRows, 'isReplayed'> {
   const completed = (conflict: Conflict): Conflict =>
     withOurRoles(merge, result.version, withOurSums(merge, result.version, conflict))
   const subjects = new Map<Conflict, Contested>()
@@ -72,7 +78,7 @@ function withChoices(merge: Merge, result: Attempt, choices: Choice[]): Omit<Mer
 }
 
 /** `given` is the merge of the three versions' words. */
-export function mergeRows(merge: Merge, given: Words): Merged {
+export function mergeRows(merge: Merge, given: Words): MergedRows {
   const trees = withoutDerivedEdits(merge)
   const hasDerivedClash =
     given.conflicts.length > 0 && SIDES.some((side) => trees[side] !== merge.versions[side].tree)
@@ -80,7 +86,7 @@ export function mergeRows(merge: Merge, given: Words): Merged {
   const first = attempt(merge, words)
   const disputes = findDisputes(merge, first.version, words.conflicts)
   const ways = new Map(disputes.map((dispute) => [dispute, chooseWay(dispute, merge)]))
-  const settledBy = (way: Way): Dispute[] => disputes.filter((dispute) => ways.get(dispute) === way)
+  const settledBy = (way: MergeStrategy): Dispute[] => disputes.filter((dispute) => ways.get(dispute) === way)
   for (;;) {
     const [replayed, asked] = [settledBy('replay'), settledBy('ask')]
     const taken = [...replayed, ...asked]

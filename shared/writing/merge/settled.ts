@@ -5,25 +5,25 @@ import { idsOf, type Node, type Side, type Versions } from '#shared/text/merge/n
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { balanceIn, derivedSerials } from './derived.ts'
-import { locate } from './locate.ts'
+import { locateRows } from './locate.ts'
 import { missingMoves } from './order.ts'
 import { isTable } from './revert.ts'
 import { isAboutRow, isTouched } from './rowEdits.ts'
-import type { PlanRow } from './rows.ts'
+import type { VersionedRow } from './rows.ts'
 import { contestedDecision } from './sumChoice.ts'
-import { blockIn, type Version } from './version.ts'
-import { isTotal, type Merge, versionsOf, type Wanted } from './wanted.ts'
+import { blocksByIdIn, type Version } from './version.ts'
+import { isTotal, type Merge, rowsOfLineage, type WantedRow } from './wanted.ts'
 
 /** A total's block without its figure. */
-function aroundSum({ version, block, sum }: PlanRow): string {
-  const text = blockIn(version).get(block)?.text ?? ''
+function aroundSum({ version, block, sum }: VersionedRow): string {
+  const text = blocksByIdIn(version).get(block)?.text ?? ''
   return sum ? text.slice(0, sum.words.start) + text.slice(sum.words.end) : text
 }
 
 /** A balance line's block without its label and its figure, which both follow from the rows. */
 function aroundBalance(version: Version, id: string): string | undefined {
   const line = balanceLines(version.text.plan).find(({ block }) => block === id)
-  return line && blockIn(version).get(id)?.text.replace(line.title, '').replace(line.quote, '')
+  return line && blocksByIdIn(version).get(id)?.text.replace(line.title, '').replace(line.quote, '')
 }
 
 /** The blocks in which a side changed only what the merge works out: a total's figure, a balance line or a 序号. */
@@ -56,19 +56,19 @@ function withBaseBlocks(base: Version, side: Version, ids: readonly string[]): T
 export function withoutDerivedEdits(merge: Merge): Versions<Tree> {
   const { base, ours, theirs } = merge.versions
   const isChangedTwice = (id: string): boolean =>
-    [ours, theirs].every((side) => blockIn(side).get(id)?.text !== blockIn(base).get(id)?.text)
+    [ours, theirs].every((side) => blocksByIdIn(side).get(id)?.text !== blocksByIdIn(base).get(id)?.text)
   const without = (name: Side): Tree =>
     withBaseBlocks(base, merge.versions[name], derivedBlocks(merge, name).filter(isChangedTwice))
   return { base: base.tree, ours: without('ours'), theirs: without('theirs') }
 }
 
 /** Editing a row confirms it, which is no objection to a colleague's dropping it. */
-const isConfirmation = (wanted: Wanted, conflict: Conflict): boolean =>
-  versionsOf(wanted).some((row) => isAboutRow(conflict, row)) &&
+const isConfirmation = (wanted: WantedRow, conflict: Conflict): boolean =>
+  rowsOfLineage(wanted).some((row) => isAboutRow(conflict, row)) &&
   [wanted.ours, wanted.theirs].some((row) => isTouched(wanted.base, row))
 
 /** Whether a member has to choose between two values of `front`. Of the other decisions, the first to arrive holds. */
-function needsChoice(all: readonly Wanted[], conflict: Conflict): boolean {
+function needsChoice(all: readonly WantedRow[], conflict: Conflict): boolean {
   const about = contestedDecision(conflict)?.about
   if (about === 'row') return !all.some((one) => isConfirmation(one, conflict))
   return about === undefined || about === 'costs'
@@ -78,12 +78,12 @@ function needsChoice(all: readonly Wanted[], conflict: Conflict): boolean {
  * Whether the rows answer a conflict of words. Decisions on sums are merged by sumRoles.ts. If both sides moved an item
  * up, but to different places, there is no question as long as it is above every item that either side moved it past.
  */
-export function isSettled(all: readonly Wanted[], version: Version, conflict: Conflict): boolean {
+export function isSettledByRows(all: readonly WantedRow[], version: Version, conflict: Conflict): boolean {
   const { kind, block } = conflict
   if (kind === 'front') return !needsChoice(all, conflict)
   return (
     kind === 'position' &&
-    blockIn(version).get(block ?? '')?.kind === 'monthlyItem' &&
-    missingMoves(all, locate(all, version)).length === 0
+    blocksByIdIn(version).get(block ?? '')?.kind === 'monthlyItem' &&
+    missingMoves(all, locateRows(all, version)).length === 0
   )
 }

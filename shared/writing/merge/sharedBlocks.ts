@@ -1,7 +1,7 @@
 /** Turns a merge's trees into the reader's blocks. Equal blocks become one object, because the reader caches by identity. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { isSameValue } from '#shared/reading/reader/entries.ts'
+import { isEqualByValue } from '#shared/reading/reader/entries.ts'
 import { blocksOfNodes, isNamed, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'
 import { pushAll } from '#shared/text/merge/arrays.ts'
 import { nestLists } from '#shared/text/merge/lists.ts'
@@ -31,7 +31,7 @@ function partsOf(body: Body): [Node, ...Node[]][] {
 
 /** Compares two blocks field by field, which is faster than serializing them. */
 function isSameBlock(a: Block, b: Block): boolean {
-  const agree = (name: string): boolean => isSameValue(a[name as keyof Block], b[name as keyof Block])
+  const agree = (name: string): boolean => isEqualByValue(a[name as keyof Block], b[name as keyof Block])
   return Object.keys(a).every(agree) && Object.keys(b).every(agree)
 }
 

@@ -1,7 +1,7 @@
 /** The conflict when Anna counts a sum and Ben dismisses it. It is stored as a conflict about that decision. */
 import type { Sum } from '#shared/plan/plan.ts'
 import type { Decision, SumRole } from '#shared/plan/decisions/decision.ts'
-import { allAbout, decisionsOf, keyOf } from '#shared/plan/decisions/decisions.ts'
+import { allAbout, decisionsOf, decisionKey } from '#shared/plan/decisions/decisions.ts'
 import { decidedRole, sumDecision } from '#shared/plan/decisions/parts.ts'
 import { frontKeyOf } from '#shared/text/decisionKeys.ts'
 import { decisionAt, withDecisions } from '#shared/text/decisions.ts'
@@ -58,7 +58,7 @@ export function sumChoiceOf(tree: Tree, conflict: Conflict): SumChoice | null {
   const { text, decisions } = versioner.read(
     pinDecisions({ base: tree, ours: tree, theirs: tree }, versioner).theirs,
   )
-  const isOwn = ({ sum }: PlacedSum): boolean => keyOf(sumDecision(sum, null)) === keyOf(own)
+  const isOwn = ({ sum }: PlacedSum): boolean => decisionKey(sumDecision(sum, null)) === decisionKey(own)
   const sum = sumsOfPlan(text).find(isOwn)?.sum ?? editedSum(text, conflict)
   const ours = conflict.ours === '' ? null : own.role
   return sum ? { sum, theirs: decidedRole(sum, decisions) ?? null, ours } : null

@@ -1,14 +1,23 @@
 /** Takes an accepted suggestion out of the text again, and tells whether a text has a suggestion's wording. */
 import type * as Y from 'yjs'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { readChange, type StoredSuggestion } from './accept.ts'
 import { applyToPlan } from './applyToPlan.ts'
 
 /** The opposite change. `after` is where the blocks stood before, so moved and deleted ones return there. */
-const reversed = ({ version, cell, after, before, preceding, move, from, to }: Change): Change => ({
+const reversed = ({
+  version,
+  cell,
+  after,
+  before,
+  preceding,
+  move,
+  from,
+  to,
+}: StoredChange): StoredChange => ({
   version,
   cell,
   after,

@@ -3,13 +3,13 @@
  * from May to June, while a colleague writes "(Due: July)" in the task's own cell.
  */
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import type { Change, TaskTime } from '#shared/text/merge/storedChange.ts'
+import type { StoredChange, TaskTime } from '#shared/text/merge/storedChange.ts'
 import { isVouchedFor } from '#shared/plan/decisions/parts.ts'
-import { follow } from './follow.ts'
-import { type PlanRow, rowsIn } from './rows.ts'
-import { blockIn, type Version } from './version.ts'
+import { matchingRowsIn } from './follow.ts'
+import { type VersionedRow, rowsIn } from './rows.ts'
+import { blocksByIdIn, type Version } from './version.ts'
 
-type Tasks = NonNullable<Change['tasks']>
+type Tasks = NonNullable<StoredChange['tasks']>
 
 /** A version's tasks, by their own cell and by their time cell. An empty time cell below "May" stands for that cell. */
 const tasksByCell = memoizeWeak((version: Version) => {
@@ -18,15 +18,15 @@ const tasksByCell = memoizeWeak((version: Version) => {
   )
   let above: string | undefined
   const entries = rowsIn(version).flatMap((row) => {
-    if (!row.entry || !blockIn(version).get(row.block)?.cell) return []
+    if (!row.entry || !blocksByIdIn(version).get(row.block)?.cell) return []
     const own = timeCells.get(row.block) ?? undefined
-    above = own && blockIn(version).get(own)?.text.trim() === '' ? (above ?? own) : own
+    above = own && blocksByIdIn(version).get(own)?.text.trim() === '' ? (above ?? own) : own
     return [row.block, above].map((cell) => ({ cell, row }))
   })
   return Map.groupBy(entries, ({ cell }) => cell)
 })
 
-const tasksOf = (version: Version, cell: string): PlanRow[] => [
+const tasksOf = (version: Version, cell: string): VersionedRow[] => [
   ...new Set(
     tasksByCell(version)
       .get(cell)
@@ -36,7 +36,7 @@ const tasksOf = (version: Version, cell: string): PlanRow[] => [
 
 /** For each row of the later text, the row that it was and that row's place among the pairs. */
 const originsOf = memoizeWeak(
-  (pairs: ReadonlyMap<PlanRow, PlanRow>) =>
+  (pairs: ReadonlyMap<VersionedRow, VersionedRow>) =>
     new Map(Array.from(pairs, ([old, row], place) => [row, { old, place }])),
 )
 
@@ -45,11 +45,11 @@ const originsOf = memoizeWeak(
  * `followed` maps the rows of `base` to those of `wanted`, the text after the change.
  */
 export function withTimes(
-  change: Change,
+  change: StoredChange,
   base: Version,
   wanted: Version,
-  followed: () => ReadonlyMap<PlanRow, PlanRow>,
-): Change {
+  followed: () => ReadonlyMap<VersionedRow, VersionedRow>,
+): StoredChange {
   const { cell, tasks = { repeated: [], renamed: [] } } = change
   if (cell === null) return change
   const [before, after] = [tasksOf(base, cell), tasksOf(wanted, cell)]
@@ -78,7 +78,8 @@ const isKnown = (time: string, { from, to }: TaskTime): boolean => time === from
  * Whether a member edited a task in the task table, which leaves a decision. A new time alone does not show that: a draft
  * may delete the picnic and change its time cell to June, and the second suggestion may be accepted first.
  */
-const wasEdited = ({ entry, version }: PlanRow): boolean => !!entry && isVouchedFor(entry, version.decisions)
+const wasEdited = ({ entry, version }: VersionedRow): boolean =>
+  !!entry && isVouchedFor(entry, version.decisions)
 
 const rowsByTitle = memoizeWeak((version: Version) =>
   Map.groupBy(rowsIn(version), ({ cells }) => cells.title),
@@ -96,11 +97,11 @@ function overriddenTime({ times = [], isTimeCell, repeated }: Tasks, today: Vers
 }
 
 /** Whether the change's author foresaw a task's time today: she saw it in May, or deletes it and nobody has edited it. */
-const mayRedate = (task: PlanRow, times: readonly TaskTime[]): boolean =>
+const mayRedate = (task: VersionedRow, times: readonly TaskTime[]): boolean =>
   times.some((one) => (one.to === null ? !wasEdited(task) : isKnown(task.cells.time, one)))
 
 /** Whether a new task gets the time that its author meant. One added for May does not, if its row now says June. */
-const isAddedAsMeant = (task: PlanRow, times: readonly TaskTime[] | undefined): boolean =>
+const isAddedAsMeant = (task: VersionedRow, times: readonly TaskTime[] | undefined): boolean =>
   times?.some(({ from, to }) => from !== null || to === task.cells.time) ?? true
 
 /** The time of a task that the change dates by accident: May, if a colleague added a quiz below the cell that becomes June. */
@@ -110,7 +111,7 @@ function unexpectedTime(
   today: Version,
   result: Version,
 ): string | undefined {
-  const earlier = new Map(Array.from(follow(today, result), ([old, row]) => [row, old]))
+  const earlier = new Map(Array.from(matchingRowsIn(today, result), ([old, row]) => [row, old]))
   const byTitle = Map.groupBy(times, ({ title }) => title)
   // If today's text has no "Picnic", the picnic's stored times may be those of any task with an unknown title.
   const renamed = times.filter(
@@ -128,7 +129,11 @@ function unexpectedTime(
 }
 
 /** The time to ask about before a change turns `today` into `result`, such as a colleague's July. Undefined if none clashes. */
-export function clashingTime({ cell, tasks }: Change, today: Version, result: Version): string | undefined {
+export function clashingTime(
+  { cell, tasks }: StoredChange,
+  today: Version,
+  result: Version,
+): string | undefined {
   if (cell === null || tasks?.times === undefined) return undefined
   return overriddenTime(tasks, today) ?? unexpectedTime(cell, tasks.times, today, result)
 }

@@ -1,6 +1,6 @@
 /** If both sides add a plan's first cost, each begins a section 经费预算. The merged text gets that section once. */
 import { idsOf, mapVersions, type Node, SIDES, textOf, type Versions } from '#shared/text/merge/node.ts'
-import { type Body, hasId, isHeading, levelOf, until } from '#shared/text/merge/outline.ts'
+import { type Body, hasId, isHeading, outlineLevel, until } from '#shared/text/merge/outline.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { blockIdsOf } from './revert.ts'
 
@@ -12,8 +12,8 @@ function withOneHeading(body: Body, has: Has): Body {
   for (const [at, second] of headings.entries()) {
     const first = headings
       .slice(0, at)
-      .findLast((one) => levelOf(one) < levelOf(second) || textOf(one) === textOf(second))
-    if (!first || textOf(first) !== textOf(second) || levelOf(first) !== levelOf(second)) continue
+      .findLast((one) => outlineLevel(one) < outlineLevel(second) || textOf(one) === textOf(second))
+    if (!first || textOf(first) !== textOf(second) || outlineLevel(first) !== outlineLevel(second)) continue
     const [ours, theirs] = has('ours', first) ? [first, second] : [second, first]
     if (has('theirs', ours) || has('ours', theirs) || has('base', ours) || has('base', theirs)) continue
     const other = first === ours ? 'theirs' : 'ours'

@@ -13,7 +13,7 @@ import {
 } from '#shared/plan/decisions/decisions.ts'
 import { isDrop } from '#shared/plan/decisions/parts.ts'
 import { withDecisions } from '#shared/text/decisions.ts'
-import { isSameValue } from '#shared/reading/reader/entries.ts'
+import { isEqualByValue } from '#shared/reading/reader/entries.ts'
 import { makeReader, type PlanReading } from '#shared/reading/reader/read.ts'
 import { frontOfValues } from '#shared/text/fromDoc.ts'
 import { deriveId, idsOf, sameList, sameNode, withoutSource } from '#shared/text/merge/node.ts'
@@ -46,7 +46,7 @@ function blocksOfEntries({ plan, text, sources }: ReadText): Set<string> {
   )
 }
 
-export const blockIn = memoizeWeak(
+export const blocksByIdIn = memoizeWeak(
   ({ text }: Version) => new Map<string, Block>(text.blocks.map((block) => [block.id, block])),
 )
 
@@ -54,7 +54,7 @@ export const decidedIn = memoizeWeak(({ decisions }: Version) => decidedBlocks(d
 
 /** A version as its table shows it, with all of its decisions. */
 export const shownText = memoizeWeak(({ text, decisions }: Version): ReadText => {
-  if (isSameValue(text.front.decisions ?? {}, decisions)) return text
+  if (isEqualByValue(text.front.decisions ?? {}, decisions)) return text
   const front = { ...text.front, decisions }
   return { ...text, ...text.reread(front, text.blocks) }
 })
@@ -88,7 +88,7 @@ export class Versioner {
   readonly newId = (): BlockId => BlockId.parse(deriveId(`${this.seed} ${this.count++}`))
 
   private readText(front: Front, blocks: readonly Block[]): ReadText {
-    const same = this.texts.find((one) => sameList(one.blocks, blocks) && isSameValue(one.front, front))
+    const same = this.texts.find((one) => sameList(one.blocks, blocks) && isEqualByValue(one.front, front))
     const text = same ?? { blocks, ...this.reader(front, blocks) }
     if (same === undefined) this.texts = [text, ...this.texts.slice(0, KEPT_TEXTS - 1)]
     return text

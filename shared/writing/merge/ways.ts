@@ -12,18 +12,18 @@ import { hasNote } from './follow.ts'
 import { isReplayable } from './replayChecks.ts'
 import { hasOtherColumns } from './reshaped.ts'
 import { changesKind, isDropped, rewordersOf } from './rowEdits.ts'
-import { fieldsOf, hasSameValue, rowsOfBlock, sentenceIn, wordsIn } from './rows.ts'
-import { blockIn, type Version } from './version.ts'
-import { isTotal, type Merge, type Wanted, withOurs } from './wanted.ts'
+import { fieldsOfRow, hasSameValue, rowsOfBlock, sentenceIn, fieldWordsIn } from './rows.ts'
+import { blocksByIdIn, type Version } from './version.ts'
+import { isTotal, type Merge, type WantedRow, withOurs } from './wanted.ts'
 
 /**
  * - `words`: the merged words stay, with any conflicts that they have.
  * - `replay`: our edits are made again on their text, and each contest becomes a conflict about that one value.
  * - `ask`: their blocks stay, and our blocks become one conflict.
  */
-export type Way = 'words' | 'replay' | 'ask'
+export type MergeStrategy = 'words' | 'replay' | 'ask'
 
-type Rule = { name: string; way: Way; applies: (dispute: Dispute, merge: Merge) => boolean }
+type Rule = { name: string; way: MergeStrategy; applies: (dispute: Dispute, merge: Merge) => boolean }
 
 /** In the examples, Anna's version is theirs, and Ben's is ours. */
 const RULES: Rule[] = [
@@ -51,13 +51,14 @@ const RULES: Rule[] = [
     // Anna deletes two tasks of a paragraph, and Ben edits both. Deciding one would put the other card out of date.
     name: 'two deletions',
     way: 'ask',
-    applies: (dispute, merge) => hasTwoDeletions(dispute) && !isProse(dispute, merge),
+    applies: (dispute, merge) => hasTwoDeletions(dispute) && !isProseDispute(dispute, merge),
   },
   {
     // Anna swaps two tasks of a paragraph, and Ben gives one a budget, which the words put behind the other.
     name: 'table edits',
     way: 'replay',
-    applies: (dispute, merge) => !isProse(dispute, merge) && isReplayable(merge, dispute.cover, 'ours'),
+    applies: (dispute, merge) =>
+      !isProseDispute(dispute, merge) && isReplayable(merge, dispute.cover, 'ours'),
   },
   {
     // Anna retypes a task's month and Ben its sum, and the table would have written both texts to the letter.
@@ -86,7 +87,7 @@ const RULES: Rule[] = [
     // Each adds a clause to one sentence. If the reader now finds other rows there, the words are still what they meant.
     name: 'prose',
     way: 'words',
-    applies: isProse,
+    applies: isProseDispute,
   },
   {
     // Ben types a paragraph with a sum, which no longer reads as a cost because Anna deleted the heading above it.
@@ -94,7 +95,7 @@ const RULES: Rule[] = [
     way: 'words',
     applies: ({ ids }, { versions }) =>
       SIDES.some((side) =>
-        [...ids].every((id) => !blockIn(versions.base).has(id) && !blockIn(versions[side]).has(id)),
+        [...ids].every((id) => !blocksByIdIn(versions.base).has(id) && !blocksByIdIn(versions[side]).has(id)),
       ),
   },
   {
@@ -106,10 +107,10 @@ const RULES: Rule[] = [
   },
 ]
 
-export const chooseWay = (dispute: Dispute, merge: Merge, { mayReplay = true } = {}): Way =>
+export const chooseWay = (dispute: Dispute, merge: Merge, { mayReplay = true } = {}): MergeStrategy =>
   RULES.find(({ way, applies }) => (mayReplay || way !== 'replay') && applies(dispute, merge))?.way ?? 'ask'
 
-const isReworded = (wanted: Wanted): boolean => rewordersOf(wanted).length > 0
+const isReworded = (wanted: WantedRow): boolean => rewordersOf(wanted).length > 0
 
 /** Whether the words have one conflict for each contest. Without a contest, they may ask what rows cannot answer, such as a format. */
 function asksOnlyContests(dispute: Dispute, merge: Merge): boolean {
@@ -145,28 +146,28 @@ function isTheirs({ wanted: { theirs, model }, row, what }: Deviation): boolean 
   if (row === undefined || theirs === undefined) return row === theirs
   if (what === 'row') return model === undefined
   if (what === 'what' || what === 'wording') return sentenceIn(theirs).gist === sentenceIn(row).gist
-  return fieldsOf(row).every((field) => field !== what || hasSameValue(theirs, row, field))
+  return fieldsOfRow(row).every((field) => field !== what || hasSameValue(theirs, row, field))
 }
 
 /** Whether a contested row shares its paragraph. Its card would not show the other sentences that were deleted with it. */
-const isDeletedWithOthers = ({ base, contested }: Wanted): boolean =>
+const isDeletedWithOthers = ({ base, contested }: WantedRow): boolean =>
   !!base && contested.includes('row') && rowsOfBlock(base.version, base.block).length > 1
 
 function hasTwoDeletions({ rows }: Dispute): boolean {
   const blocks = rows.flatMap(({ base, contested }) =>
-    base && contested.includes('row') ? blockIn(base.version).get(base.block) : [],
+    base && contested.includes('row') ? blocksByIdIn(base.version).get(base.block) : [],
   )
   return blocks.some((block, at) => !block?.cell && blocks.indexOf(block) < at)
 }
 
 /** Whether a row has a real contest. Two new clauses that each bring a value, such as a sum, can both hold. */
-function hasTwoValues(wanted: Wanted): boolean {
+function hasTwoValues(wanted: WantedRow): boolean {
   const { base, ours, theirs, contested } = wanted
   const rows = isReworded(wanted) ? [base, ours, theirs] : [ours, theirs]
   return contested.some((field) =>
     field === 'row'
       ? !isReworded(wanted)
-      : field === 'what' || rows.every((row) => row && wordsIn(row, field)),
+      : field === 'what' || rows.every((row) => row && fieldWordsIn(row, field)),
   )
 }
 
@@ -183,20 +184,20 @@ const labelsOf = (block: Block | undefined): string =>
     .join()
 
 /** Whether a row is a line of the budget: 合计：900元, the total budget, or a cost that fills its line. */
-function isBudgetLine(wanted: Wanted): boolean {
+function isBudgetLine(wanted: WantedRow): boolean {
   const { sum, version } = wanted.model ?? wanted.base ?? {}
   if (!sum || !version) return false
   return isTotal(wanted) || sum.role === 'stated' || (sum.role === 'cost' && fillsLine(version.text, sum))
 }
 
 /** A dispute is prose unless it has a cell, a changed label, a note, a change of kind, or a line of the budget that was not reshaped. */
-export function isProse({ ids, rows, isReshaped }: Dispute, { versions }: Merge): boolean {
+export function isProseDispute({ ids, rows, isReshaped }: Dispute, { versions }: Merge): boolean {
   const holdsFields = (id: string): boolean =>
     Object.values(versions).some((version) => {
-      const block = blockIn(version).get(id)
-      return block && (block.cell || labelsOf(block) !== labelsOf(blockIn(versions.base).get(id)))
+      const block = blocksByIdIn(version).get(id)
+      return block && (block.cell || labelsOf(block) !== labelsOf(blocksByIdIn(versions.base).get(id)))
     })
-  const isEditedInTable = ({ base, ...own }: Wanted): boolean =>
+  const isEditedInTable = ({ base, ...own }: WantedRow): boolean =>
     !!base && SIDES.some((side) => hasNote(base, versions[side]) || changesKind(base, own[side]))
   return (
     ![...ids].some(holdsFields) && (isReshaped || !rows.some(isBudgetLine)) && !rows.some(isEditedInTable)

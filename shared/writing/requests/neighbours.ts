@@ -3,7 +3,7 @@ import { FIELD_NAMES } from '#shared/plan/fields/fields.ts'
 import { overlap, quoteSpan } from '#shared/reading/reader/entries.ts'
 import { applyToText, type Change } from '../change/change.ts'
 import type { Operation } from '../operations.ts'
-import { type AnyRow, followRows, rowsOf, valueOf } from '../change/rowValues.ts'
+import { type AnyRow, followRows, taskAndCostRows, shownValue } from '../change/rowValues.ts'
 import type { ReadText } from '../change/workingCopy.ts'
 
 /** A goal within an item's words shares that item's time and people. */
@@ -19,7 +19,7 @@ export function affectingNeighbours(
   operations: readonly Operation[],
   change: Change,
 ): { index: number; reason: string }[] {
-  const rows = rowsOf(text)
+  const rows = taskAndCostRows(text)
   const [byKey, inBlock] = [
     new Map(rows.map((row) => [row.key, row])),
     Map.groupBy(rows, ({ block }) => block),
@@ -34,7 +34,7 @@ export function affectingNeighbours(
     inBlock.get(row.block)?.filter((one) => !named.has(one)) ?? []
   if (!targets.some((row) => row && neighboursOf(row).length > 0)) return []
   const { front, blocks } = applyToText(text, change)
-  const now = followRows(rows, rowsOf({ blocks, ...text.reread(front, blocks) }))
+  const now = followRows(rows, taskAndCostRows({ blocks, ...text.reread(front, blocks) }))
   return targets.flatMap((row, index) => {
     // Another kind may well take the place of the rows in its words.
     if (row === undefined || operations[index]?.type === 'kind') return []
@@ -42,7 +42,8 @@ export function affectingNeighbours(
       const after = now.get(other)
       if (after === undefined) return true
       return (
-        !isWithin(row, other) && FIELD_NAMES.some((field) => valueOf(other, field) !== valueOf(after, field))
+        !isWithin(row, other) &&
+        FIELD_NAMES.some((field) => shownValue(other, field) !== shownValue(after, field))
       )
     })
     if (affected === undefined) return []

@@ -13,7 +13,7 @@ const Line = z
 
 const RowKind = z.enum(['goal', 'monthlyItem', 'cost'])
 
-const Row = z
+const RequestedRow = z
   .strictObject({
     block: BlockId.describe('The row’s `block`.'),
     kind: RowKind,
@@ -24,14 +24,14 @@ const Row = z
       .describe('Among the rows of this kind in the block, from 0. Needed only if there are several.'),
   })
   .describe('A goal, an item or a cost.')
-export type Row = z.infer<typeof Row>
+export type RequestedRow = z.infer<typeof RequestedRow>
 
-const Words = z
+const RequestedWords = z
   .strictObject({ block: BlockId, quote: Line.min(1).describe('Words that the block has exactly once.') })
   .describe('Words of a block, such as prose that is no row yet.')
-export type Words = z.infer<typeof Words>
+export type RequestedWords = z.infer<typeof RequestedWords>
 
-const RowOrWords = z.union([Row, Words])
+const RowOrWords = z.union([RequestedRow, RequestedWords])
 
 export const FieldChanges = z
   .strictObject({
@@ -88,7 +88,12 @@ export const SuggestibleOperation = z.discriminatedUnion('type', [
     })
     .describe('Moves an item to other months.'),
   z
-    .strictObject({ type: z.literal('reorder'), entry: Row, place: z.enum(['before', 'after']), other: Row })
+    .strictObject({
+      type: z.literal('reorder'),
+      entry: RequestedRow,
+      place: z.enum(['before', 'after']),
+      other: RequestedRow,
+    })
     .describe('Puts a row beside another of its kind and month.'),
   z
     .strictObject({ type: z.literal('budget'), words: Line })
@@ -104,7 +109,7 @@ const AnyOperation = z.discriminatedUnion('type', [
     .strictObject({ type: z.literal('kind'), of: RowOrWords, kind: RowKind, months: Months.optional() })
     .describe('Makes a goal, an item or a cost of a row or of prose.'),
   z
-    .strictObject({ type: z.literal('plain'), of: Words })
+    .strictObject({ type: z.literal('plain'), of: RequestedWords })
     .describe('Makes plain text of words: they give no row, and their sums do not count.'),
   z
     .strictObject({
@@ -117,7 +122,7 @@ const AnyOperation = z.discriminatedUnion('type', [
   z
     .strictObject({
       type: z.literal('figure'),
-      of: Words,
+      of: RequestedWords,
       as: z.enum(['cost', 'stated', 'leftOut']),
       total: Total,
     })

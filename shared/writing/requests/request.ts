@@ -7,10 +7,10 @@ import { parseMoney } from '#shared/reading/reader/values.ts'
 import type { Change, Text } from '../change/change.ts'
 import { sumsOfBlock } from '../costs/sums.ts'
 import { entryIn } from '../fields/entry.ts'
-import { type Changes, rewriteEntry } from '../fields/rewrite.ts'
+import { type ChangedWords, rewriteEntry } from '../fields/rewrite.ts'
 import { affectingNeighbours } from './neighbours.ts'
-import type { EntryRef, Operation, Passage, Refusal, RowRef, SumRef } from '../operations.ts'
-import type { OperationRequest, Row, Words } from './operationSchema.ts'
+import type { EntryRef, Operation, BlockSpan, OperationRefusal, RowRef, SumRef } from '../operations.ts'
+import type { OperationRequest, RequestedRow, RequestedWords } from './operationSchema.ts'
 import type { ReadText } from '../change/workingCopy.ts'
 import { readText, write } from '../write.ts'
 
@@ -19,7 +19,7 @@ export { MAX_OPERATIONS, OperationRequest } from './operationSchema.ts'
 /** Why the operation at `index` is wrong. `reason` is in English, and quotes nothing of the request or the text. */
 export type OperationFault = { index: number; reason: string }
 
-const REASONS: Record<Refusal, string> = {
+const REASONS: Record<OperationRefusal, string> = {
   gone: 'The text has no such row or sum, or another operation of the list removes it',
   needsWhat: 'The row would have no words: `what` must not be empty',
   losesRow: 'With these words, the text would no longer give the row',
@@ -36,7 +36,7 @@ class Resolver {
   private readonly text: ReadText
   private readonly newId: () => BlockId
   private readonly offsets: ReturnType<typeof textOffsets>
-  private readonly counts: Record<Row['kind'], Map<BlockId, unknown[]>>
+  private readonly counts: Record<RequestedRow['kind'], Map<BlockId, unknown[]>>
   private readonly addedIds = new Set<BlockId>()
 
   constructor(text: ReadText, newId: () => BlockId) {
@@ -96,7 +96,7 @@ class Resolver {
     return { block, start: start - this.requireBlock(block).text }
   }
 
-  private figure(words: Words): Sum {
+  private figure(words: RequestedWords): Sum {
     const { block, ...span } = this.passage(words)
     if (sumsOfBlock(this.text, block).some((one) => overlap(one.words, span)))
       throw new WrongOperation('These words have a sum of the typed plan already: use `sum`')
@@ -118,11 +118,11 @@ class Resolver {
     return id
   }
 
-  private entry(ref: Row | Words): RowRef {
+  private entry(ref: RequestedRow | RequestedWords): RowRef {
     return 'quote' in ref ? this.prose(ref) : this.row(ref)
   }
 
-  private row({ block, kind, index }: Row): RowRef {
+  private row({ block, kind, index }: RequestedRow): RowRef {
     this.requireBlock(block)
     const count = this.counts[kind].get(block)?.length ?? 0
     if (index === undefined && count > 1)
@@ -134,7 +134,7 @@ class Resolver {
     return row
   }
 
-  private prose(words: Words): EntryRef {
+  private prose(words: RequestedWords): EntryRef {
     const { block } = words
     this.requireBlock(block)
     const source = this.text.sourceOf(block)
@@ -146,7 +146,7 @@ class Resolver {
     return { block, kind: 'monthlyItem', index: 0, span }
   }
 
-  private passage({ block, quote }: Words): Passage {
+  private passage({ block, quote }: RequestedWords): BlockSpan {
     this.requireBlock(block)
     return { block, ...spanOf(this.text.blocks.find(({ id }) => id === block)?.text ?? '', quote) }
   }
@@ -167,7 +167,7 @@ function spanOf(text: string, quote: string): { start: number; end: number } {
 }
 
 /** The writer skips a field that the kind lacks, and a program must hear of that. */
-function changesFor(kind: Row['kind'], changes: Changes): Changes {
+function changesFor(kind: RequestedRow['kind'], changes: ChangedWords): ChangedWords {
   const known: readonly string[] = ['what', ...(kind === 'cost' ? ['budget'] : FIELDS_OF[kind])]
   const other = Object.keys(changes).find((name) => !known.includes(name))
   if (other === 'target')

@@ -11,19 +11,19 @@ import {
 } from '#shared/reading/reader/entries.ts'
 import { EMPTY_CELL } from '#shared/reading/reader/values.ts'
 import { editEntry, rewriteCell, writtenSpan } from '../entries/editEntry.ts'
-import { entriesOf, type Entry, placedOf } from '../fields/entry.ts'
-import type { Changes } from '../fields/rewrite.ts'
+import { entriesInText, type Entry, placedOf } from '../fields/entry.ts'
+import type { ChangedWords } from '../fields/rewrite.ts'
 import type { RewriteOptions } from '../fields/writeField.ts'
 import { differingFields, wordsOfValue } from '../fields/fieldWords.ts'
-import { type ItemList, joints, removal, wordsOfEntry } from '../entries/lists.ts'
-import { addRow, cellsOf, type TaskCell, taskCellsOf } from './tableRows.ts'
-import { type Found, foundAt, type WorkingCopy } from '../change/workingCopy.ts'
+import { type ItemList, joints, entryRemovalEdits, wordsOfEntry } from '../entries/lists.ts'
+import { addRow, cellBlocksOfTable, type TaskCell, taskCellsOf } from './tableRows.ts'
+import { type FoundEntry, foundAt, type WorkingCopy } from '../change/workingCopy.ts'
 import { keepValues, langOfEntry, writeFields } from '../entries/writeFields.ts'
 
 /** Enough for a year with several columns of tasks. A longer table is not searched for months. */
 const MAX_MONTH_CELLS = 200
 
-const itemsIn = (copy: WorkingCopy, block: BlockId): Found[] =>
+const itemsIn = (copy: WorkingCopy, block: BlockId): FoundEntry[] =>
   copy.entriesIn(block).filter(({ reading }) => kindOf(reading) === 'monthlyItem')
 
 const listIn = (copy: WorkingCopy, block: BlockId): ItemList => ({
@@ -35,7 +35,7 @@ const listIn = (copy: WorkingCopy, block: BlockId): ItemList => ({
 function withEmptyMonths(copy: WorkingCopy, tasks: readonly TaskCell[]): TaskCell[] {
   const [like] = tasks
   const timeColumn = like?.row.timeCell ? copy.block(like.row.timeCell)?.cell?.column : undefined
-  const rows = Map.groupBy(cellsOf(copy.blocks, like?.cell.table), ({ cell }) => cell.row)
+  const rows = Map.groupBy(cellBlocksOfTable(copy.blocks, like?.cell.table), ({ cell }) => cell.row)
   for (const { cell } of tasks) rows.delete(cell.row)
   const empty = [...rows.values()].flatMap((cells): TaskCell[] => {
     const [time, block] = [timeColumn, like?.cell.column].map((column) =>
@@ -64,7 +64,7 @@ function monthCellsIn(copy: WorkingCopy, table: number | undefined): TaskCell[] 
     [...rows.values()].every(({ timeCell, day, part }) => timeCell !== null && day === null && part === null)
   if (!isMonthly) return null
   const known = new Set([...rows.keys(), ...tasks.map(({ block }) => block.id)])
-  const hasDetails = cellsOf(copy.blocks, table).some(
+  const hasDetails = cellBlocksOfTable(copy.blocks, table).some(
     ({ id, cell, text: words }) =>
       !known.has(id) &&
       tasks.some((one) => one.cell.row === cell.row) &&
@@ -107,7 +107,7 @@ function append(
   tasks: readonly TaskCell[],
   block: BlockId,
   insert: (at: number) => void,
-): Found | undefined {
+): FoundEntry | undefined {
   if (EMPTY_CELL.test(copy.block(block)?.text ?? '')) rewriteCell(copy, block, '')
   const list = listIn(copy, block)
   const sample = [list, ...tasks.map((one) => listIn(copy, one.block.id))].find(
@@ -127,7 +127,12 @@ function append(
 }
 
 /** Writes the fields of an item in its new row, and leaves the row's month as it is. */
-function writeInRow(copy: WorkingCopy, item: Found, changes: Changes, options: RewriteOptions): void {
+function writeInRow(
+  copy: WorkingCopy,
+  item: FoundEntry,
+  changes: ChangedWords,
+  options: RewriteOptions,
+): void {
   const entry = copy.entryOf(item)
   if (!entry?.context.cell) return
   const context = { ...entry.context, cell: { ...entry.context.cell, timeCell: null } }
@@ -145,16 +150,16 @@ export function takeOut(copy: WorkingCopy, tasks: readonly TaskCell[], entry: En
   const { id, text } = entry.block
   // The entry's own block may be an excerpt's, whose rows have other numbers.
   const cell = copy.block(id)?.cell
-  const later = entriesOf(entry).filter((one) => one.start >= own.end)
+  const later = entriesInText(entry).filter((one) => one.start >= own.end)
   const starts = later.map(({ start }) => start)
-  editEntry(copy, id, removal(text, wordsOfEntry(entry, own), starts))
+  editEntry(copy, id, entryRemovalEdits(text, wordsOfEntry(entry, own), starts))
   const isEmpty = tasks.every((one) => one.cell.row !== cell?.row || copy.block(one.block.id)?.text === '')
   const { ownerCell, amountCell } = entry.context.cell ?? {}
   for (const other of isEmpty ? [ownerCell, amountCell] : [])
     if (other && copy.block(other)?.cell?.rows === undefined) rewriteCell(copy, other, '')
 }
 
-const keptFields = (copy: WorkingCopy, entry: Entry, before: Reading, now: Reading): Changes =>
+const keptFields = (copy: WorkingCopy, entry: Entry, before: Reading, now: Reading): ChangedWords =>
   Object.fromEntries(
     differingFields(before, now).map((name) => [name, wordsOfValue(before, name, langOfEntry(copy, entry))]),
   )
@@ -163,7 +168,7 @@ const keptFields = (copy: WorkingCopy, entry: Entry, before: Reading, now: Readi
 export function moveToMonthRow(
   copy: WorkingCopy,
   entry: Entry,
-  changes: Changes,
+  changes: ChangedWords,
   options: RewriteOptions,
 ): boolean {
   const { block, context } = entry
@@ -207,7 +212,7 @@ export function addToMonthRow(
     id,
     months,
     changes: { what = '', ...changes },
-  }: { id: BlockId; months: readonly number[]; changes: Changes },
+  }: { id: BlockId; months: readonly number[]; changes: ChangedWords },
 ): boolean {
   return copy.attempt(() => {
     const target = cellFor(copy, tasks, months, id)

@@ -3,7 +3,7 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { parseField } from '#shared/reading/reader/entries.ts'
 import { rewriteCell, rotateWords } from '../entries/editEntry.ts'
-import { entriesOf, type Entry } from '../fields/entry.ts'
+import { entriesInText, type Entry } from '../fields/entry.ts'
 import type { Rewrite } from '../fields/rewrite.ts'
 import { hasUnreadTime } from '../fields/row.ts'
 import type { Reorder } from '../operations.ts'
@@ -11,7 +11,7 @@ import { goesByMonth } from './schedule.ts'
 import { serialColumn } from './serials.ts'
 import {
   addRow,
-  cellsOf,
+  cellBlocksOfTable,
   deleteRow,
   endRow,
   ownSubheading,
@@ -24,8 +24,8 @@ import type { WorkingCopy } from '../change/workingCopy.ts'
 
 type Place = Reorder['place']
 
-const mergedIn = (copy: WorkingCopy, table: number): ReturnType<typeof cellsOf> =>
-  cellsOf(copy.blocks, table).filter(({ cell }) => cell.rows !== undefined)
+const mergedIn = (copy: WorkingCopy, table: number): ReturnType<typeof cellBlocksOfTable> =>
+  cellBlocksOfTable(copy.blocks, table).filter(({ cell }) => cell.rows !== undefined)
 
 const hasEmptyTime = (copy: WorkingCopy, { row }: TaskCell): boolean =>
   row.timeCell !== null && row.words !== '' && copy.block(row.timeCell)?.text === ''
@@ -49,7 +49,7 @@ function tasksAround(tasks: readonly TaskCell[], own: number, place: Place, othe
 
 /** Rows that share merged cells cannot move, so the words of their other cells do. */
 function rotateRows(copy: WorkingCopy, table: number, from: number, to: number): boolean {
-  const all = cellsOf(copy.blocks, table)
+  const all = cellBlocksOfTable(copy.blocks, table)
   const [first, last] = [Math.min(from, to), Math.max(from, to)]
   const touched = all.filter(({ cell }) => cell.row <= last && endRow(cell) > first)
   const rows = taskCellsNow(copy, table).flatMap(({ cell, row }) =>
@@ -118,7 +118,7 @@ function copyToMonth(
   months: readonly number[],
 ): BlockId {
   const id = copy.newId()
-  const cells = cellsOf(copy.blocks, own.cell.table)
+  const cells = cellBlocksOfTable(copy.blocks, own.cell.table)
   const [old, serial] = [cells.filter(({ cell }) => cell.row === own.cell.row), serialColumn(cells)]
   for (const added of addRow(copy, tasks, months, { id, text: '' })) {
     const source = old.find(({ cell }) => cell.column === added.cell?.column && cell.column !== serial)
@@ -149,7 +149,7 @@ export function withRowInPlace(
   const { table } = block.cell
   const tasks = taskCellsNow(copy, table)
   const own = tasks.find((one) => one.block.id === block.id)
-  const isAlone = entriesOf(entry).filter(({ reading }) => 'task' in reading).length === 1
+  const isAlone = entriesInText(entry).filter(({ reading }) => 'task' in reading).length === 1
   if (!own || !isAlone || !isInMonthOrder(copy, tasks)) return write(entry)
   // The author put "By Easter" where she wants it, and a table that is half such times shows no order.
   const unread = tasks.filter(({ row }) => hasUnreadTime(row))

@@ -7,7 +7,7 @@ import { sameRun } from '#shared/plan/numbering/numbering.ts'
 import type { Part, Plan } from '#shared/plan/plan.ts'
 import { monthOrder } from '#shared/plan/calendar/term.ts'
 import { isAllYear, monthPhrases } from '#shared/reading/reader/values.ts'
-import { linesOf, removeBlock } from '../entries/editEntry.ts'
+import { blockWithFieldLines, removeBlock } from '../entries/editEntry.ts'
 import { renumberLists } from '../entries/listNumbers.ts'
 import { labelLikeNeighbours } from './scheduleLabels.ts'
 import type { ReadText, WorkingCopy } from '../change/workingCopy.ts'
@@ -134,13 +134,13 @@ export function handHeadingOn(copy: WorkingCopy, at: number, count: number): voi
 }
 
 /** Moves an item block with its field lines to the end of its month's run. It keeps its id (RULES T4). */
-export function moveBlock(
+export function moveBlockToMonth(
   copy: WorkingCopy,
   id: BlockId,
   months: readonly number[],
   part: Part | null,
 ): void {
-  const [item, ...below] = linesOf(copy, id)
+  const [item, ...below] = blockWithFieldLines(copy, id)
   if (item === undefined || item.months?.join() === months.join()) return
   const old = copy.blocks
   // A line of a list cannot move alone, so it follows as a paragraph.

@@ -2,7 +2,7 @@
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { rewriteCell } from '../entries/editEntry.ts'
-import { cellsOf } from './tableRows.ts'
+import { cellBlocksOfTable } from './tableRows.ts'
 import type { WorkingCopy } from '../change/workingCopy.ts'
 
 const HEADER = /^(?:序\s*[号號]?|[编編][号號]|[项項]次|no\.?|#|s\/n)$/iu
@@ -31,7 +31,7 @@ export const withSerial = (sample: string, value: number): string =>
   sample.replace(/\d+/u, (digits) => String(value).padStart(digits.startsWith('0') ? digits.length : 1, '0'))
 
 function renumber(copy: WorkingCopy, table: number): void {
-  const before = cellsOf(copy.first.blocks, table)
+  const before = cellBlocksOfTable(copy.first.blocks, table)
   const column = serialColumn(before)
   const numbered = before.filter((one) => one.cell.column === column && valueOf(one) >= 0)
   if (column === undefined) return
@@ -42,7 +42,7 @@ function renumber(copy: WorkingCopy, table: number): void {
   )
   if (numbered.length === 0 && !isEmpty) return
   const [known, runs] = [new Set(before.map(({ id }) => id)), sequencesOf(numbered)]
-  const cells = cellsOf(copy.blocks, table)
+  const cells = cellBlocksOfTable(copy.blocks, table)
   // A row that was moved after another counts on from that one.
   const ids = new Set(
     copy.steps.flatMap((step) => (step.type === 'moveBeside' && step.place === 'after' ? step.block : [])),

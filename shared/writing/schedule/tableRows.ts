@@ -28,7 +28,10 @@ export function taskCellsNow(copy: WorkingCopy, table: number | undefined): Task
   return tasks
 }
 
-export const cellsOf = (blocks: readonly Block[], table: number | undefined): (Block & { cell: Cell })[] =>
+export const cellBlocksOfTable = (
+  blocks: readonly Block[],
+  table: number | undefined,
+): (Block & { cell: Cell })[] =>
   blocks.filter(
     (block): block is Block & { cell: Cell } => block.cell !== undefined && block.cell.table === table,
   )
@@ -68,7 +71,7 @@ export function insertRow(
   joins?: Cell,
 ): Block[] {
   const { table = 0 } = like.cell ?? {}
-  const all = cellsOf(copy.blocks, table)
+  const all = cellBlocksOfTable(copy.blocks, table)
   const spanning = all.filter(({ cell }) => cell.row < row && (row < endRow(cell) || cell === joins))
   const width = all.reduce((most, { cell }) => Math.max(most, cell.column + (cell.columns ?? 1)), 0)
   const cells = Array.from({ length: width }, (_, column): Block[] =>
@@ -122,7 +125,7 @@ export function addRow(
 /** Removes the row of a cell. The only row of a table is emptied instead. */
 export function deleteRow(copy: WorkingCopy, id: BlockId): void {
   const { table, row = 0 } = copy.block(id)?.cell ?? {}
-  const all = cellsOf(copy.blocks, table)
+  const all = cellBlocksOfTable(copy.blocks, table)
   if (all.every(({ cell }) => cell.row === row)) {
     for (const one of all) rewriteCell(copy, one.id, '')
     return
@@ -139,7 +142,7 @@ export function ownSubheading(
   tasks: readonly TaskCell[],
   { cell, row }: TaskCell,
 ): BlockId | undefined {
-  const [only, other] = cellsOf(copy.blocks, cell.table).filter(
+  const [only, other] = cellBlocksOfTable(copy.blocks, cell.table).filter(
     (one) => one.cell.row === cell.row - 1 && one.text.trim() !== '',
   )
   const isHeading = only !== undefined && other === undefined && only.text.trim() === row.words

@@ -1,4 +1,4 @@
 /** What the paste fuzzer runs in the page. The reader needs a browser's HTML parser. */
 export { readHtml } from '../../../client/editor/paste/readHtml.ts'
-export { readText } from '../../../client/editor/paste/readText.ts'
+export { readPastedText } from '../../../client/editor/paste/readPastedText.ts'
 export { visibleHtml } from '../../harness/visibleHtml.ts'

@@ -16,7 +16,7 @@ import {
   CarryAnswers,
   LineReading,
   MoveBlock,
-  Reader,
+  ReaderExtension,
   carrierKey,
   extensionsOf,
   insertBlocks,
@@ -55,7 +55,7 @@ export class HeadlessEditor {
     const extensions = [
       ...extensionsOf({ doc } as PlanSession, '', null, isWordsOnly),
       SafeUndo,
-      Reader,
+      ReaderExtension,
       LineReading,
       CarryAnswers,
       MoveBlock,

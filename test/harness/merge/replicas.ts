@@ -1,7 +1,7 @@
 import * as Y from 'yjs'
 import { disableFormattingCleanup } from '../../../client/sync/yjs/formattingCleanup.ts'
-import type { Report } from '#shared/text/merge/merging/conflict.ts'
-import type { Change } from '#shared/text/merge/storedChange.ts'
+import type { MergeLog } from '#shared/text/merge/merging/conflict.ts'
+import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { applyToPlan, type PlanChange } from '#shared/writing/merge/applyToPlan.ts'
@@ -16,7 +16,7 @@ export function fork(clientID: number, ...sources: Y.Doc[]): Y.Doc {
   return doc
 }
 
-export type Merge = (base: Y.Doc, ours: Y.Doc, theirs: Y.Doc) => Report & { doc: Y.Doc }
+export type Merge = (base: Y.Doc, ours: Y.Doc, theirs: Y.Doc) => MergeLog & { doc: Y.Doc }
 
 export const plainYjs: Merge = (_base, ours, theirs) => ({
   doc: fork(ours.clientID, ours, theirs),
@@ -32,7 +32,7 @@ export const threeWay: Merge = (base, ours, theirs) => {
 }
 
 /** Writes the changes unless something is in their way. */
-export function writeChanges(doc: Y.Doc, changes: readonly Change[]): PlanChange {
+export function writeChanges(doc: Y.Doc, changes: readonly StoredChange[]): PlanChange {
   const result = applyToPlan(changes, readTree(doc))
   if (result.outcome === 'applied') writeTree(doc, result.tree)
   return result

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as Y from 'yjs'
 import { BlockId } from '#shared/plan/ids.ts'
-import type { Changes } from '#shared/writing/fields/rewrite.ts'
+import type { ChangedWords } from '#shared/writing/fields/rewrite.ts'
 import type { Operation, RowRef } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { Random } from '../../simulation/world/random.ts'
@@ -57,7 +57,7 @@ function anyOperation(code: Code, { plan, text }: ReadText, random: Random, id: 
       { type: random.pick(['drop', 'delete']), entry },
       { type: 'kind', of: entry, kind: random.pick(['goal', 'monthlyItem', 'cost']) },
       { type: 'set', entry, changes: { budget } },
-      { type: 'set', entry, changes: random.pick<Changes>([{ what }, { owners }, { due }]) },
+      { type: 'set', entry, changes: random.pick<ChangedWords>([{ what }, { owners }, { due }]) },
     )
   }
   for (const sums of [costs, plan.budget?.leftOut ?? [], plan.budget?.subtotals ?? []]) {

@@ -5,7 +5,7 @@ import { readRecordState } from '../../../server/store/record/recordState.ts'
 import type { AdoptedVersion } from '#shared/plugins/year/progress/baseline/build.ts'
 import { type Baseline, READING } from '#shared/record/progress/baseline.ts'
 import { readAs } from '#shared/upgrade/year/readAs.ts'
-import { closedYear, openBaseline, type Year } from '#shared/upgrade/year/steps.ts'
+import { closedYear, openBaseline, type StoredYear } from '#shared/upgrade/year/steps.ts'
 import { type Release, releasedFile } from '../released.ts'
 import { TestApp } from '../testApp.ts'
 
@@ -20,9 +20,9 @@ export const rereadBaseline = (version: AdoptedVersion): Baseline =>
     null,
   )
 
-export async function yearsIn(release: Release, file: string): Promise<Year[]> {
+export async function yearsIn(release: Release, file: string): Promise<StoredYear[]> {
   const { store } = new TestApp(undefined, releasedFile(release, file))
-  const years: Year[] = []
+  const years: StoredYear[] = []
   for (const plan of await store.baselines.missing()) {
     const [root, ...amendments] = await adoptedVersions(store, plan)
     if (root?.id !== plan) continue

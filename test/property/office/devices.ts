@@ -1,8 +1,8 @@
 /** A chair's, a member's and a delegate's device, which meet whichever computer has the office's address. */
 import { expect } from 'vitest'
 import { call } from '../../../client/api/call.ts'
-import { ApiError } from '../../../client/api/errors.ts'
-import { readText } from '../../../client/sync/holdings/storedText.ts'
+import { ResponseError } from '../../../client/api/errors.ts'
+import { readStoredDocs } from '../../../client/sync/holdings/storedText.ts'
 import { listNewer, uploadAgain } from '../../../client/sync/plans/afterRestore.ts'
 import { createPlan } from '../../../client/sync/plans/createPlan.ts'
 import type { PlanSession } from '../../../client/sync/planSession.ts'
@@ -139,7 +139,7 @@ export class Devices {
     const held = (await knownPlans(user.id)).filter(({ plan }) => this.plans.includes(plan))
     const plan =
       kind === 'report' && pick % 2 === 0 ? this.adopted : held[Math.floor(pick / 20) % held.length]?.plan
-    if (plan === undefined || (await readText(user.id, plan)).doc === null) return
+    if (plan === undefined || (await readStoredDocs(user.id, plan)).doc === null) return
     const mark = `[${kind}${(this.marks += 1)}]`
     await device.openOffline(plan, async (session) => {
       const id = await write(session, mark, user.id)
@@ -218,7 +218,7 @@ export class Devices {
   /** Returns the plans that the server lists, or null if it does not know the device. */
   private async sync(server: Server, device: SyncDevice): Promise<PlanId[] | null> {
     const home = await device.visit(server).catch((error: unknown) => {
-      if (error instanceof ApiError && error.code === 'signed-out') return null
+      if (error instanceof ResponseError && error.code === 'signed-out') return null
       throw error
     })
     if (home === null) return null

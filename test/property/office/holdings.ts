@@ -4,7 +4,7 @@ import { setAsideEdits } from '../../../client/sync/merge/setAsideEdits.ts'
 import { listNewer } from '../../../client/sync/plans/afterRestore.ts'
 import { readStoredRecord } from '../../../client/sync/record/unsent.ts'
 import { knownPlans } from '../../../client/sync/storage/deviceIndex.ts'
-import { resultOf } from '../../../client/sync/storage/idb.ts'
+import { requestResult } from '../../../client/sync/storage/idb.ts'
 import type { SetAsideRecord } from '../../../client/sync/storage/setAsideRecord.ts'
 import { ALL_STORES, openPlanDatabase, readRows } from '../../../client/sync/storage/rows.ts'
 import { docOf } from '../../../client/sync/yjs/updates.ts'
@@ -28,7 +28,7 @@ async function readText(user: UserId, plan: PlanId): Promise<{ doc: Y.Doc; aside
   return db
     .run('readonly', ALL_STORES, async (tx) => {
       const updates = (await readRows(tx)).map(({ update }) => update)
-      const aside = await resultOf(tx.objectStore('aside').getAll() as IDBRequest<SetAsideRecord[]>)
+      const aside = await requestResult(tx.objectStore('aside').getAll() as IDBRequest<SetAsideRecord[]>)
       return { doc: updates.length === 0 ? new Y.Doc() : docOf(Y.mergeUpdates(updates)), aside }
     })
     .finally(() => db.close())

@@ -4,7 +4,7 @@ import { expect } from 'vitest'
 import * as Y from 'yjs'
 import { localDate } from '../../../server/lib/localDate.ts'
 import { createCommittee } from '../../../server/features/people/founding.ts'
-import { createPlan } from '../../../server/features/plans/lifecycle.ts'
+import { createStoredPlan } from '../../../server/features/plans/lifecycle.ts'
 import { restoreBackup } from '../../../server/store/backup/restore.ts'
 import { databaseFile } from '../../../server/store/sqlite/connection.ts'
 import { addPhoto } from '../../harness/backups.ts'
@@ -50,7 +50,7 @@ export async function work({ clock }: Office, { store }: Computer): Promise<void
   const id = newPlanId()
   const update = Buffer.from(firstUpdate('正文'), 'base64')
   const clients = [...Y.parseUpdateMeta(update).to.keys()]
-  await createPlan({ store, now: () => clock }, session, id, { update, clients })
+  await createStoredPlan({ store, now: () => clock }, session, id, { update, clients })
   await addPhoto(store, id, 200)
 }
 

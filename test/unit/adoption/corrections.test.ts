@@ -21,7 +21,7 @@ import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
 import { EventId, PlanId } from '#shared/plan/ids.ts'
 import { STRUCTURE_PART } from '#shared/reading/inputs/docx/structure.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
-import { codeOf } from '#shared/record/adoption/code.ts'
+import { checkCodeOf } from '#shared/record/adoption/code.ts'
 import type { PlanEventBody } from '#shared/record/events.ts'
 import { adopt, correct, identify, openBallot, post, UNANIMOUS } from '../../harness/adoption.ts'
 import { bundleOf } from '../../harness/bundle.ts'
@@ -60,7 +60,7 @@ test('[V9] files and papers carry the correction; the Word file verifies, and an
   expect(kinds).not.toContain('resolution')
 
   const word = await download({ format: 'docx' })
-  const verdict = verifyDocx(word, TextDecoder, codeOf(ballot.fingerprint))
+  const verdict = verifyDocx(word, TextDecoder, checkCodeOf(ballot.fingerprint))
   expect(verdict).toMatchObject({ answer: 'same', added: expect.arrayContaining([LINE]) })
   expect(reportDocx(verdict, 'en').answer).toContain('the adoption is void')
   for (const format of ['md', 'html', 'csv']) {

@@ -7,7 +7,7 @@ import {
 import {
   changeMethod,
   changeVoters,
-  draftOf,
+  motionDraftOf,
   type DraftSources,
   eligibleOf,
   eventOfDraft,
@@ -47,7 +47,7 @@ const everyone = [
 const text = { fingerprint: 'a'.repeat(64), meeting: '会议' }
 
 const form = (edits: Partial<MotionDraft> = {}, sources: Partial<DraftSources> = {}): MotionDraft =>
-  draftOf({
+  motionDraftOf({
     state: { meeting: {}, rounds: [] },
     earlier: undefined,
     refused: undefined,

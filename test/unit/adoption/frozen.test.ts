@@ -6,7 +6,7 @@ import * as Y from 'yjs'
 import { digest as browserSha256 } from '../../../node_modules/lib0/hash/sha256.js'
 import { BlockId } from '#shared/plan/ids.ts'
 import { blocksOfText, documentOf } from '#shared/reading/inputs/textToBlocks.ts'
-import { codeOf, matchesCode } from '#shared/record/adoption/code.ts'
+import { checkCodeOf, matchesCode } from '#shared/record/adoption/code.ts'
 import { earlierSignature } from '#shared/upgrade/frozen/forms.ts'
 import { freeze, frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
@@ -76,7 +76,7 @@ test('a plan frozen in version 1 stays readable and unchanged', () => {
 test('the code has 120 bits and is matched in full, however it is typed', () => {
   // The five-bit values 0 to 23.
   const fingerprint = '00443214c74254b635cf84653a56d7'.padEnd(64, 'f')
-  expect(codeOf(fingerprint)).toBe('0123-4567-89AB-CDEF-GHJK-MNPQ')
+  expect(checkCodeOf(fingerprint)).toBe('0123-4567-89AB-CDEF-GHJK-MNPQ')
   expect(matchesCode(fingerprint, ' ol23 ４５６７－89ab—cdefghjkmnpq')).toBe(true)
   for (const wrong of ['', '0123-4567', '0123-4567-89AB-CDEF-GHJK-MNPR'])
     expect(matchesCode(fingerprint, wrong)).toBe(false)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { UserId } from '#shared/plan/ids.ts'
 import { PRESETS } from '#shared/record/adoption/presets.ts'
-import { resultOf } from '#shared/record/adoption/rounds.ts'
+import { roundResult } from '#shared/record/adoption/rounds.ts'
 import {
   adopt,
   closeBallot,
@@ -27,7 +27,7 @@ test('[V3] a changed vote counts once, and a double vote is refused', async () =
   await expectRefusal('already-voted', () => vote(member, ballot, 'abstain', { replaces: first.id }))
   await vote(chair, ballot, 'yes')
   await closeBallot(chair, ballot, { date: '2001-01-01' })
-  expect((await rounds()).map(resultOf)).toMatchObject([{ eligible: 3, present: 2, yes: 2, no: 0 }])
+  expect((await rounds()).map(roundResult)).toMatchObject([{ eligible: 3, present: 2, yes: 2, no: 0 }])
   expect(await rounds()).toMatchObject([{ status: 'adopted', end: { date: '2026-01-08' } }])
   expect(await stage()).toBe('adopted')
   expect(await app.store.verify()).not.toHaveProperty('corruption')

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sectionsOf, splitSections } from '../../../client/features/meeting/sections.ts'
+import { meetingSectionsOf, splitSections } from '../../../client/features/meeting/sections.ts'
 import { randomId } from '../../../server/store/secrets.ts'
 import { locateThreads } from '#shared/documents/export/comments.ts'
 import { blocksToHtml } from '#shared/documents/export/html.ts'
@@ -29,7 +29,7 @@ function comment(first: string, last: string, suggestion?: string): Thread {
 function shown(...threads: Thread[]) {
   const places = locateThreads(doc, threads, () => ({ author: '', date: new Date(0) }))
   const open = threads.map((thread, index) => ({ thread, range: places[index]?.range ?? null }))
-  return sectionsOf(renderDocument(doc).blocks, open).map(({ blocks, threads }) => ({
+  return meetingSectionsOf(renderDocument(doc).blocks, open).map(({ blocks, threads }) => ({
     html: blocksToHtml(blocks),
     threads,
   }))
@@ -47,7 +47,7 @@ test('sections begin at the main headings, or else at the months, and leave noth
     'monthHeading',
     'monthHeading',
   ])
-  expect(sectionsOf([], [])).toEqual([{ blocks: [], threads: [] }])
+  expect(meetingSectionsOf([], [])).toEqual([{ blocks: [], threads: [] }])
 })
 
 test('a suggestion is drawn on its own words, also in a cell, and stays text', () => {

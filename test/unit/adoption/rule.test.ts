@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { parse } from 'csv-parse/sync'
 import { expect, test } from 'vitest'
 import { PRESET_IDS, type PresetId, presetOf, PRESETS } from '#shared/record/adoption/presets.ts'
-import { evaluate, needed, Rule } from '#shared/record/adoption/rule.ts'
+import { evaluate, needed, VotingRule } from '#shared/record/adoption/rule.ts'
 
 type Share = 'moreThanHalf' | 'half' | 'twoThirds'
 
@@ -28,7 +28,7 @@ const WORDING: Record<
 
 test.each(SHARE_PRESETS)('[V1] %s matches the independent table for every count up to 60 members', (id) => {
   const [attendance, passing, of] = WORDING[id]
-  const rule = Rule.parse(PRESETS[id].rule)
+  const rule = VotingRule.parse(PRESETS[id].rule)
   const wrong = []
   for (let eligible = 1; eligible <= 60; eligible++)
     for (let present = 0; present <= eligible; present++)
@@ -56,7 +56,7 @@ test.each([{ numerator: 0 }, { numerator: 2 }, { numerator: 0.5 }, { denominator
   'rejects a passing share with %o',
   (change) => {
     const { rule } = PRESETS.committee
-    expect(Rule.safeParse({ ...rule, passing: { ...rule.passing, ...change } }).success).toBe(false)
+    expect(VotingRule.safeParse({ ...rule, passing: { ...rule.passing, ...change } }).success).toBe(false)
   },
 )
 

@@ -7,7 +7,7 @@ import type { MaterialsRequest } from '#shared/documents/papers/materials.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { explainResult, explainRule } from '#shared/record/adoption/explain.ts'
 import { PRESETS } from '#shared/record/adoption/presets.ts'
-import { type Count, evaluate, quorumOf, Rule } from '#shared/record/adoption/rule.ts'
+import { type VoteCount, evaluate, quorumOf, VotingRule } from '#shared/record/adoption/rule.ts'
 import { publishingApi } from '#shared/wire/routes/publishing.ts'
 import {
   adopt,
@@ -29,12 +29,12 @@ import { committee } from './committee.ts'
 const ENGLISH = 'Garden plan 2026\nGoals\n1. Plant 12 trees in the school garden.\n'
 const TWO_THIRDS = { numerator: 2, denominator: 3, strict: false, base: 'cast' } as const
 
-const withQuorum = (people: number | null): Rule => ({
+const withQuorum = (people: number | null): VotingRule => ({
   ...PRESETS['votes-cast'].rule,
   attendance: quorumOf(people),
 })
 
-const count = (yes: number, no: number, abstain: number, invalid = 0): Count => ({
+const count = (yes: number, no: number, abstain: number, invalid = 0): VoteCount => ({
   eligible: 20,
   present: yes + no + abstain + invalid,
   yes,
@@ -97,12 +97,12 @@ test.each([
   { people: 3, numerator: 1, denominator: 2, strict: true },
   { people: 3 },
 ])('a quorum of %o is no rule', (attendance) =>
-  expect(Rule.safeParse({ ...withQuorum(1), attendance }).success).toBe(false),
+  expect(VotingRule.safeParse({ ...withQuorum(1), attendance }).success).toBe(false),
 )
 
 test('a release that drops the number of people is left with no valid rule', () => {
   const { people: _people, ...attendance } = quorumOf(8)
-  expect(Rule.safeParse({ ...PRESETS.committee.rule, attendance }).success).toBe(false)
+  expect(VotingRule.safeParse({ ...PRESETS.committee.rule, attendance }).success).toBe(false)
 })
 
 test.each([null, 21])('no round opens with a quorum of %s among 20', async (people) => {
@@ -127,7 +127,7 @@ test('[V4] an online vote stays open while the missing votes could tie it or mak
 test('[V9] a correction is counted by the same rule', async () => {
   const { chair, plan, rounds } = await committee()
   const ballot = await adopt(chair, plan, MEETING)
-  const statusAfter = async (changes: Partial<Count>): Promise<string | undefined> => {
+  const statusAfter = async (changes: Partial<VoteCount>): Promise<string | undefined> => {
     await correct(chair, ballot, changes)
     return (await rounds())[0]?.status
   }

@@ -3,7 +3,7 @@ import { generatePrivateKey, publicKeyOf, signText } from '../../../server/store
 import { planScope } from '../../../server/store/record/journal.ts'
 import { type BundleContent, writeBundle } from '#shared/documents/bundle/format.ts'
 import { reportVerdict } from '#shared/documents/bundle/report.ts'
-import { type Verdict, verifyBundle } from '#shared/documents/bundle/verify.ts'
+import { type BundleVerdict, verifyBundle } from '#shared/documents/bundle/verify.ts'
 import { EventId } from '#shared/plan/ids.ts'
 import { closeBallot, openBallot, vote } from '../../harness/adoption.ts'
 import { bundleOf } from '../../harness/bundle.ts'
@@ -11,7 +11,7 @@ import { TestApp, newId } from '../../harness/testApp.ts'
 import { archiveOf, importInto } from './archive.ts'
 
 /** Signs the content with a new key, and checks it with the key in the minutes. */
-async function reissue(content: BundleContent): Promise<Verdict> {
+async function reissue(content: BundleContent): Promise<BundleVerdict> {
   const key = generatePrivateKey()
   const file = await writeBundle({ ...content, issuer: publicKeyOf(key) }, (text) => signText(key, text))
   return verifyBundle(Buffer.from(file), { key: content.seal.key })

@@ -9,7 +9,7 @@ import type { PreparedFile } from '#shared/plan/files/prepareFile.ts'
 import { type EventId, PlanId } from '#shared/plan/ids.ts'
 import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { writeDecisions } from '#shared/text/decisions.ts'
-import type { Stamp } from '#shared/reading/inputs/docx/stamp.ts'
+import type { WordStamp } from '#shared/reading/inputs/docx/stamp.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { StampedPlanEvent } from '#shared/record/events.ts'
 import { writeNotes } from '#shared/text/draftNotes.ts'
@@ -123,7 +123,7 @@ export async function handAround(
   base: string,
   draft: PlanId,
   open: PlanId[],
-): Promise<Stamp[]> {
+): Promise<WordStamp[]> {
   const publicKey = (await chair.me()).committee.stampKey
   const file = await new Received(chair.app, base, { cookie: chair.cookie }).fetch(
     'docx',
@@ -131,7 +131,7 @@ export async function handAround(
   )
   const [exported] = stampsIn(unpack(file))
   if (publicKey === undefined || exported === undefined) throw new Error('Word files have no stamp')
-  const seal = (plan: PlanId): Stamp =>
+  const seal = (plan: PlanId): WordStamp =>
     sealStamp(plan, JSON.stringify(WORDS.stamped), newFileKey(plan, { publicKey, random: randomBytes(32) }))
   return [exported, ...[draft, ...open].map(seal)]
 }

@@ -6,7 +6,7 @@ import { TOOLS } from '../../../server/plugins/mcp/tools.ts'
 import type { Admitted } from '../../../server/relay/transport/upgrade.ts'
 import { openStamp } from '#shared/documents/review/stamp.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
-import type { Stamp } from '#shared/reading/inputs/docx/stamp.ts'
+import type { WordStamp } from '#shared/reading/inputs/docx/stamp.ts'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { digestRequestFrame } from '#shared/wire/messages.ts'
 import type { Route } from '#shared/wire/route.ts'
@@ -43,7 +43,7 @@ export class Received {
   private readonly base: string
   private readonly credentials: Record<string, string>
   private readonly watchers: Client[] = []
-  private readonly unopened: Stamp[] = []
+  private readonly unopened: WordStamp[] = []
 
   constructor(app: TestApp, base: string, credentials: Record<string, string> = {}) {
     this.app = app
@@ -124,7 +124,7 @@ export class Received {
   }
 
   /** Tries each stamp with each plan's id, and with every key that some route gives for it. */
-  async openStamps(stamps: readonly Stamp[], choices: Choices): Promise<void> {
+  async openStamps(stamps: readonly WordStamp[], choices: Choices): Promise<void> {
     for (const stamp of stamps) {
       const keys: (string | null)[] = [null]
       for (const route of STAMP_ROUTES)

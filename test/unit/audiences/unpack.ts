@@ -1,6 +1,6 @@
 import { gunzipSync } from 'node:zlib'
 import { unzipSync } from 'fflate'
-import { type Stamp, STAMP_NAMESPACE } from '#shared/reading/inputs/docx/stamp.ts'
+import { type WordStamp, STAMP_NAMESPACE } from '#shared/reading/inputs/docx/stamp.ts'
 
 const BASE64 = /[\w+/-]{24,}/gu
 /** Enough for base64 in a line of a packed archive, or for a Word file's image in a zip. */
@@ -36,7 +36,7 @@ export function unpack(packed: Uint8Array, depth = 0): Buffer[] {
 }
 
 /** The stamps of the Word files among these unpacked parts. */
-export const stampsIn = (parts: readonly Buffer[]): Stamp[] =>
+export const stampsIn = (parts: readonly Buffer[]): WordStamp[] =>
   parts.flatMap((part) => {
     const encoded = part.includes(STAMP_NAMESPACE)
       ? /<stamp[^>]*>([^<]+)/u.exec(part.toString())?.[1]

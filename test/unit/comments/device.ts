@@ -6,7 +6,7 @@ import { IDBFactory, IDBKeyRange } from 'fake-indexeddb'
 import { onTestFinished, vi } from 'vitest'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { StampedPlanEvent } from '#shared/record/events.ts'
-import { Journal, type Standing } from '../../../client/sync/record/journal.ts'
+import { Journal, type JournalViewer } from '../../../client/sync/record/journal.ts'
 import { createObservable, shallowEqual } from '../../../client/lib/observable.ts'
 import type { SyncState } from '../../../client/sync/planSession.ts'
 import type { Visitor } from '../../harness/testApp.ts'
@@ -75,7 +75,7 @@ export class Tab {
   readonly access = createObservable<{ role: string } | null>(null)
   private readonly listeners = new Set<(seq: number, event?: unknown) => void>()
 
-  constructor(plan: PlanId, me: Standing & { user: { id: UserId } }) {
+  constructor(plan: PlanId, me: JournalViewer & { user: { id: UserId } }) {
     const session = {
       plan,
       facts: this.facts,

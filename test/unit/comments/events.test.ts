@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { attentionFor } from '#shared/record/attention.ts'
 import { StampedPlanEvent } from '#shared/record/events.ts'
-import { verify } from '#shared/record/journal.ts'
+import { firstInvalidEvent } from '#shared/record/journal.ts'
 import { threadsOf } from '../../harness/record.ts'
 import { TestApp } from '../../harness/testApp.ts'
 import { anchorAt, docWith } from './text.ts'
@@ -33,7 +33,7 @@ test('[J5] only the author edits; erasing a comment erases its edits, and the ch
   await delegate.event(plan, { kind: 'erase', event })
   const after = await events()
   expect(JSON.stringify(after)).not.toContain('私事')
-  expect(await verify(`plan:${plan}`, after, sha256)).toBeNull()
+  expect(await firstInvalidEvent(`plan:${plan}`, after, sha256)).toBeNull()
   expect(threadsOf([...before, ...after.slice(before.length)])).toEqual(threadsOf(after))
 })
 

@@ -8,7 +8,7 @@ import { compareTexts } from '../../../client/features/history/compareTexts.ts'
 import { locateThreads, withContexts } from '#shared/documents/export/comments.ts'
 import { buildReport, marginThreads, threadText } from '#shared/documents/export/discussion.ts'
 import type { FieldChange } from '#shared/documents/fieldChanges/compareFields.ts'
-import { readVersions } from '#shared/documents/fieldChanges/readVersions.ts'
+import { fieldChangesOfPatch } from '#shared/documents/fieldChanges/fieldChangesOfPatch.ts'
 import { suggestedFields } from '#shared/documents/fieldChanges/suggestedFields.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
@@ -143,7 +143,7 @@ const owner = (name: string): Edit => replace('(Budget: £500', `(Owner: ${name}
 describe('a conflict', () => {
   test('over a field that was empty has the entry, the field and both whole values', () => {
     const { doc, conflict } = clash(englishPlan(), owner('Sue Baker'), owner('Tom Baker'))
-    expect(readVersions(doc, conflict.patch, onScreen())).toMatchObject({
+    expect(fieldChangesOfPatch(doc, conflict.patch, onScreen())).toMatchObject({
       entry: 'Summer fair',
       fields: [{ field: 'owners' }],
     })

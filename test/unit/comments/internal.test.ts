@@ -6,7 +6,7 @@ import { verifyBundle } from '#shared/documents/bundle/verify.ts'
 import { DownloadLink } from '#shared/documents/export/formats.ts'
 import { Attachment } from '#shared/plan/files/file.ts'
 import type { EventId, PlanId } from '#shared/plan/ids.ts'
-import { resultOf } from '#shared/record/adoption/rounds.ts'
+import { roundResult } from '#shared/record/adoption/rounds.ts'
 import { knownEvents, RawEvent } from '#shared/record/events.ts'
 import { firstBroken } from '#shared/record/journal.ts'
 import { nextStep } from '#shared/record/nextStep.ts'
@@ -61,7 +61,7 @@ test('[J11][J12] internal comments neither hold up a vote nor count, and a guest
   const minutes = await (await fetch((await listen(app)) + path)).bytes()
   expect(Buffer.concat(unpack(minutes)).toString()).toContain('共收到意见1条')
   const [round] = (await recordOf(guest, plan)).rounds
-  expect(round && resultOf(round)).toMatchObject({ outcome: 'adopted', yes: 3, no: 1, present: 4 })
+  expect(round && roundResult(round)).toMatchObject({ outcome: 'adopted', yes: 3, no: 1, present: 4 })
   expect((await bundleOf(app, plan)).events.some(({ withheld }) => withheld)).toBe(true)
 })
 

@@ -2,7 +2,7 @@ import { IDBFactory } from 'fake-indexeddb'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { EventId } from '#shared/plan/ids.ts'
 import { newId } from '../../../client/lib/newId.ts'
-import { type Draft, RecordStore, type Waiting } from '../../../client/sync/record/recordStore.ts'
+import { type RecordDraft, RecordStore, type Waiting } from '../../../client/sync/record/recordStore.ts'
 import { deleteDatabase } from '../../../client/sync/storage/idb.ts'
 import { ANCHOR, TestApp } from '../../harness/testApp.ts'
 import { Device, eventsOf, type Tab } from './device.ts'
@@ -146,7 +146,7 @@ test('a draft comment survives closing the tab, until it is cleared', async () =
   expect(after.journal.drafts.get().size).toBe(0)
 })
 
-const formDraft = (key: string, source?: EventId): Draft => ({
+const formDraft = (key: string, source?: EventId): RecordDraft => ({
   key,
   text: '没写完的填报',
   anchor: null,

@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type * as Y from 'yjs'
-import { applySuggestion, type Obstacle, type StoredSuggestion } from '#shared/writing/merge/accept.ts'
+import {
+  applySuggestion,
+  type SuggestionObstacle,
+  type StoredSuggestion,
+} from '#shared/writing/merge/accept.ts'
 import { basedOn } from '#shared/text/merge/applying/wording.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { fork, threeWay } from '../../harness/merge/replicas.ts'
@@ -18,7 +22,7 @@ const accept = (
   doc: Y.Doc,
   place: Omit<StoredSuggestion, 'suggestion'>,
   suggestion: string,
-  confirmed?: Obstacle,
+  confirmed?: SuggestionObstacle,
 ) => applySuggestion(doc, { ...place, suggestion }, confirmed)
 
 describe.each([
@@ -57,7 +61,7 @@ describe.each([
     const doc = docWith(TEXT)
     const anchor = anchorFor(doc, '3000元')
     accept(doc, anchor, '4000元')
-    const obstacle: Obstacle = {
+    const obstacle: SuggestionObstacle = {
       outcome: 'changed',
       before: TEXT.replace('3', '4'),
       after: TEXT.replace('3', '5'),

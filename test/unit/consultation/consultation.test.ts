@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { readRecordState } from '../../../server/store/record/recordState.ts'
 import { planScope } from '../../../server/store/record/journal.ts'
 import { BlockId, EventId } from '#shared/plan/ids.ts'
-import { closingDate, type Decision } from '#shared/record/consultation.ts'
+import { closingDate, type CommentDecision } from '#shared/record/consultation.ts'
 import { withoutMentions } from '#shared/record/consultation/mentions.ts'
 import { participation } from '#shared/record/consultation/progress.ts'
 import { listThreads } from '#shared/record/threads.ts'
@@ -13,7 +13,7 @@ import { committee } from '../adoption/committee.ts'
 import { until } from '../people/guests.ts'
 import { ANCHOR, newId } from '../../harness/testApp.ts'
 
-const answer = (threads: EventId[], decision: Decision, text = '') =>
+const answer = (threads: EventId[], decision: CommentDecision, text = '') =>
   ({ kind: 'comments-answered', threads, decision, text }) as const
 const COMMENT = { kind: 'comment', anchor: ANCHOR, text: '太少' } as const
 const READ = { kind: 'consultation-read' } as const

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { sendAnswer } from '../../../client/features/consultation/sendAnswer.ts'
 import { reviewRecord } from '#shared/documents/lastLook/lastLook.ts'
-import type { Decision } from '#shared/record/consultation.ts'
+import type { CommentDecision } from '#shared/record/consultation.ts'
 import { basedOn } from '#shared/text/merge/applying/wording.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { anchorAt, docWith, textAt } from '../comments/text.ts'
@@ -76,7 +76,7 @@ describe.each([
     const anchor = anchorAt(doc, '1500元')
     const place = hasBase ? basedOn(doc, anchor) : { anchor }
     const thread = journal.propose({ kind: 'comment', ...place, text: '', suggestion: '1800元' })
-    const answer = (decision: Decision) =>
+    const answer = (decision: CommentDecision) =>
       sendAnswer({ doc, journal }, journal.threads.get(), { decision, text: '理由' }, [])
     await answer('accepted')
     const words = textAt(doc, 0)

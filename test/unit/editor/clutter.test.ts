@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { clutterOf } from '../../../client/editor/paste/clutter.ts'
-import { readText } from '../../../client/editor/paste/readText.ts'
+import { readPastedText } from '../../../client/editor/paste/readPastedText.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../harness/ids.ts'
 
@@ -19,7 +19,7 @@ test('[T1] a plan line is not clutter just because a related-articles list repea
 
 test('a web page’s copy of the title is clutter, and the plan’s own is not', () => {
   const title = '某某工会2026年工作计划'
-  const { blocks, clutter = [] } = readText(
+  const { blocks, clutter = [] } = readPastedText(
     `${title}\n作者：工会 来源：本站 浏览：12次\n${title}\n一、目标\n新建职工小家5个。`,
   )
   const kept = blocks.filter((block) => block.text === title && !clutter.includes(block))

@@ -5,7 +5,7 @@ import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { lineMenu } from '../../harness/merge/clientModules.ts'
 import { linesIn, planOf, tableOf, written } from '../../harness/operations.ts'
 
-const { lineOperations, lineSubject, offersCost, sectionSubject, stateOf } = lineMenu
+const { lineOperations, lineSubject, offersCost, sectionSubject, lineAnswerOf } = lineMenu
 type Subject = ReturnType<typeof lineSubject>
 
 const typedOf = (text: ReadText) => ({ ...text, labels: [] })
@@ -47,7 +47,7 @@ test.each([
 ] as const)('a line that gave both a goal and a task keeps only its %s', (answer, rows) => {
   const text = planOf('## 一、主要措施\n1. 每年组织两次义诊活动,时间安排在每年五月份和十一月份的第一个周末。')
   const subject = lineWith(text, '义诊')
-  expect(stateOf(typedOf(text), subject)).toBeNull()
+  expect(lineAnswerOf(typedOf(text), subject)).toBeNull()
   expect(rowsAfter(text, subject, answer)).toMatchObject(rows)
 })
 

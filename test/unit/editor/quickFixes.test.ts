@@ -4,7 +4,7 @@ import { check } from '#shared/plan/check/check.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { frontOfValues } from '#shared/text/fromDoc.ts'
 import { makeFirstLineTitle } from '../../../client/editor/commands/title.ts'
-import { renumber } from '../../../client/features/check/quickFixes.ts'
+import { renumberFindings } from '../../../client/features/check/quickFixes.ts'
 import { attributesOf, editorOf, type Line } from './editorOf.ts'
 
 // The UI language is read from localStorage.
@@ -48,7 +48,7 @@ describe('统一编号', () => {
     ['g（一） g（三）', '（一） （二）'],
   ])('numbers the list %s with one press', (list, numbers) => {
     const editor = editorOf(...list.split(' ').map(lineOf))
-    renumber(editor, findingsIn(editor))
+    renumberFindings(editor, findingsIn(editor))
     expect(
       blocksIn(editor)
         .map(({ number, text }) => number ?? text.replace('争创先进', ''))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Changes } from '../../../client/features/fieldEditor/draft.ts'
+import type { FormChanges } from '../../../client/features/fieldEditor/draft.ts'
 import { renamedOwner, saveEntries } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
 import { rowsOf, rowWith } from '../../harness/taskRows.ts'
@@ -39,7 +39,7 @@ test.each([
 
 test('undo restores a moved item whose words were undone, redone and edited before', () => {
   const author = new HeadlessEditor(SCHEDULE)
-  const set = (changes: Changes): unknown =>
+  const set = (changes: FormChanges): unknown =>
     saveEntries(author.editor, [rowWith(author, '春游')], () => changes)
   set({ owners: '王芳' })
   author.editor.commands.undo()

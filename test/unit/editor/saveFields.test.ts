@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import type { Changes } from '../../../client/features/fieldEditor/draft.ts'
+import type { FormChanges } from '../../../client/features/fieldEditor/draft.ts'
 import type { OpenedEntry } from '../../../client/features/fieldEditor/openEntry.ts'
-import { readingsIn, refOf } from '../../../client/editor/readings/entryRefs.ts'
+import { readingsIn, entryRefOf } from '../../../client/editor/readings/entryRefs.ts'
 import {
-  draftOf,
+  entryDraftOf,
   openEntry,
   peopleOffers,
   saveFields,
@@ -23,15 +23,15 @@ function open({ editor }: HeadlessEditor, words = ''): OpenedEntry {
   const typed = typedPlanOf(editor.state)
   const reading =
     typed && [...typed.plan.goals, ...typed.plan.monthly].find(({ quote }) => quote.includes(words))
-  const opened = reading && openEntry(typed, refOf(reading, readingsIn(typed.plan, reading.block)))
+  const opened = reading && openEntry(typed, entryRefOf(reading, readingsIn(typed.plan, reading.block)))
   if (!opened) throw new Error(`no entry has ${words}`)
   return opened
 }
 
-const set = (author: HeadlessEditor, words: string, changes: Changes) =>
-  saveFields(author.editor, draftOf(open(author, words), changes))
+const set = (author: HeadlessEditor, words: string, changes: FormChanges) =>
+  saveFields(author.editor, entryDraftOf(open(author, words), changes))
 
-test.each<[string, Changes, Changes]>([
+test.each<[string, FormChanges, FormChanges]>([
   ['建成母婴室2间，经费3万元。', { budget: '5', target: '3' }, { budget: '5元', target: '3间' }],
   ['建成母婴室2间，经费3万元。', { budget: '约2万' }, { budget: '约2万元' }],
   ['建成母婴室2间（经费：1万5）', { budget: '800以内' }, { budget: '800元以内' }],
@@ -51,7 +51,7 @@ test.each<[string, Changes, Changes]>([
     { due: 'June', budget: 'about £500' },
   ],
 ])('in %s, %j is written as %j', (goal, typed, written) => {
-  expect(draftOf(open(withGoal(goal)), typed).words).toEqual(written)
+  expect(entryDraftOf(open(withGoal(goal)), typed).words).toEqual(written)
 })
 
 test.each([
@@ -79,7 +79,7 @@ test('a save keeps formats, and is one undo step', async () => {
   author.selectAfter('建成', '驿站')
   editor.commands.toggleBold()
   const before = author.listing()
-  const draft = draftOf(open(author, '驿站'), { target: '4', owners: '王芳' })
+  const draft = entryDraftOf(open(author, '驿站'), { target: '4', owners: '王芳' })
   await saveFields(editor, draft)
   expect(typedPlanOf(editor.state)?.plan.goals).toMatchObject([
     { owners: [] },
@@ -99,15 +99,15 @@ describe('when a colleague edits while the fields are open', () => {
     const colleague = author.colleague()
     colleague.selectAfter('', '建')
     colleague.type('建成母婴室1个，建')
-    expect(await saveFields(author.editor, draftOf(first, { target: '5个' }))).toBeNull()
+    expect(await saveFields(author.editor, entryDraftOf(first, { target: '5个' }))).toBeNull()
     expect(colleague.lines()[2]).toBe('建成母婴室1个，建成书屋5个，建成驿站3个。')
-    expect(await saveFields(author.editor, draftOf(second, { target: '9个' }))).toBeNull()
+    expect(await saveFields(author.editor, entryDraftOf(second, { target: '9个' }))).toBeNull()
     expect(typedPlanOf(colleague.editor.state)?.plan.goals.map(({ value }) => value)).toEqual([1, 5, 9])
   })
 
   test('it follows its goal into a paragraph that was split off', async () => {
     const author = withGoal(TWO)
-    const draft = draftOf(open(author, '驿站'), { target: '5' })
+    const draft = entryDraftOf(open(author, '驿站'), { target: '5' })
     const colleague = author.colleague()
     colleague.selectAfter('2个，')
     colleague.press('Enter')
@@ -115,13 +115,13 @@ describe('when a colleague edits while the fields are open', () => {
     expect(author.lines().slice(2)).toEqual(['建成书屋2个，', '建成驿站5个。'])
   })
 
-  test.each<[string, Changes, string]>([
+  test.each<[string, FormChanges, string]>([
     ['驿站', { owners: '李红' }, '建成书屋2个（负责人：王芳），建成驿站3个（本项负责人：李红）。'],
     ['驿站', { due: '6' }, '建成书屋2个（负责人：王芳），建成驿站3个（本项时限：6月）。'],
     ['书屋', { budget: '500' }, '建成书屋2个（负责人：王芳；经费：500元），建成驿站3个。'],
   ])('each tail stays with its goal: %s, %j', async (goal, changes, text) => {
     const author = withGoal(TWO)
-    const draft = draftOf(open(author, '书屋'), { owners: '王芳' })
+    const draft = entryDraftOf(open(author, '书屋'), { owners: '王芳' })
     await set(author.colleague(), goal, changes)
     expect(await saveFields(author.editor, draft)).toBeNull()
     expect(author.lines()[2]).toBe(text)
@@ -129,7 +129,7 @@ describe('when a colleague edits while the fields are open', () => {
 
   test('two changes of one field are a conflict, and deciding it keeps her other changes', async () => {
     const author = withGoal('建成书屋2个（负责人：王芳）。')
-    const draft = draftOf(open(author), { owners: '王芳、陈静' })
+    const draft = entryDraftOf(open(author), { owners: '王芳、陈静' })
     await set(author.colleague(), '', { owners: '王芳、刘强', target: '3' })
     const theirs = '建成书屋3个（负责人：王芳、刘强）。'
     expect(await saveFields(author.editor, draft)).toEqual({ reason: 'conflict', theirs })
@@ -140,7 +140,7 @@ describe('when a colleague edits while the fields are open', () => {
 
   test('two rewordings of one sentence are merged', async () => {
     const author = withGoal('在东区建成书屋2个，方便职工借阅。')
-    const draft = draftOf(open(author), { what: '在西区建成书屋2个，方便职工借阅。', owners: '王芳' })
+    const draft = entryDraftOf(open(author), { what: '在西区建成书屋2个，方便职工借阅。', owners: '王芳' })
     const colleague = author.colleague()
     colleague.selectAfter('方便职工')
     colleague.type('就近')
@@ -150,7 +150,7 @@ describe('when a colleague edits while the fields are open', () => {
 
   test('it follows its goal when the goals are reworded and change places', async () => {
     const author = withGoal('举办培训4期；发展会员20人。')
-    const draft = draftOf(open(author, '培训'), { target: '6期' })
+    const draft = entryDraftOf(open(author, '培训'), { target: '6期' })
     const colleague = author.colleague()
     colleague.selectAfter('', '举办培训4期；发展会员20人')
     colleague.type('发展新会员30人；举办业务培训4期')
@@ -160,7 +160,7 @@ describe('when a colleague edits while the fields are open', () => {
 
   test('an unrelated goal in the place of the opened one does not get its value', async () => {
     const author = withGoal(TWO)
-    const draft = draftOf(open(author, '驿站'), { budget: '900' })
+    const draft = entryDraftOf(open(author, '驿站'), { budget: '900' })
     const colleague = author.colleague()
     colleague.selectAfter('2个，', '建成驿站3个')
     colleague.type('发展会员20人')
@@ -170,7 +170,7 @@ describe('when a colleague edits while the fields are open', () => {
 
   test('a goal that is all of its block stays open when it is rewritten', async () => {
     const author = withGoal('建成书屋2个。')
-    const draft = draftOf(open(author), { owners: '王芳' })
+    const draft = entryDraftOf(open(author), { owners: '王芳' })
     const colleague = author.colleague()
     colleague.selectAfter('', '建成书屋2个')
     colleague.type('开设阅览室3间')
@@ -180,7 +180,7 @@ describe('when a colleague edits while the fields are open', () => {
 
   test('a deleted entry is reported', async () => {
     const author = withGoal(`${TWO}\n2、发展会员9名。`)
-    const draft = draftOf(open(author), { target: '5' })
+    const draft = entryDraftOf(open(author), { target: '5' })
     const colleague = author.colleague()
     colleague.selectAfter('书屋')
     colleague.editor.commands.deleteNode('goal')

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { contradictionsOf } from '#shared/reading/proofreading/contradictions/contradictions.ts'
 import { BlockId } from '#shared/plan/ids.ts'
-import type { Changes } from '../../../client/features/fieldEditor/draft.ts'
+import type { FormChanges } from '../../../client/features/fieldEditor/draft.ts'
 import {
-  draftOf,
+  entryDraftOf,
   openEntry,
   renamedOwner,
   runOperations,
@@ -35,7 +35,7 @@ const cellsOf = (author: HeadlessEditor): string[] =>
 describe('an entry in a table', () => {
   const ROWS = ['3月 | 组织春游 | 王芳 | 0.3', '4月 | 职工体检 | | ', '5月 | 读书活动 | 待定 | 0.1']
 
-  test.each<[string, Changes, string]>([
+  test.each<[string, FormChanges, string]>([
     ['春游', { owners: '李红' }, '3月|组织春游|李红|0.3'],
     ['春游', { owners: '', budget: '' }, '3月|组织春游||'],
     ['春游', { budget: '4200' }, '3月|组织春游|王芳|0.42'],
@@ -77,7 +77,7 @@ describe('an entry in a table', () => {
   test('a colleague’s change of the same cell is a conflict', async () => {
     const author = withTable(...ROWS)
     const opened = openEntry(typedOf(author), rowWith(author, '春游'))
-    const draft = opened && draftOf(opened, { owners: '李红' })
+    const draft = opened && entryDraftOf(opened, { owners: '李红' })
     await setCell(author.colleague(), '春游', { owners: '陈静' })
     expect(draft && (await saveFields(author.editor, draft))).toEqual({ reason: 'conflict', theirs: '陈静' })
     expect(draft && (await saveFields(author.editor, draft, { overrides: '陈静' }))).toBeNull()
@@ -102,7 +102,7 @@ describe('an entry in a table', () => {
   })
 })
 
-test.each<[string, Changes, string]>([
+test.each<[string, FormChanges, string]>([
   ['体检', { owners: '李红', budget: '500' }, '职工体检\t李红\t500元'],
   ['读书', { owners: '李红', budget: '800' }, '读书活动\t李红\t800元'],
 ])('in a row of plain text, %s with %j fills its cells', async (title, changes, line) => {
@@ -113,7 +113,7 @@ test.each<[string, Changes, string]>([
   expect(author.lines()).toContain(line)
 })
 
-test.each<[string, Changes, string]>([
+test.each<[string, FormChanges, string]>([
   ['建成书屋2个，建成驿站3个。', { owners: '王芳' }, '建成书屋2个，建成驿站3个（本项负责人：王芳）。'],
   ['建成书屋2个，建成驿站3个。', { due: '6' }, '建成书屋2个，建成驿站3个（本项时限：6月）。'],
   [
@@ -134,13 +134,13 @@ describe('prose without an entry', () => {
   const span = { start: PROSE.indexOf('二是'), end: PROSE.length }
 
   /** Sets fields on words of the third block, as a program does. */
-  function setProse(author: HeadlessEditor, words: typeof span, changes: Changes): void {
+  function setProse(author: HeadlessEditor, words: typeof span, changes: FormChanges): void {
     const block = typedOf(author).blocks[2]?.id ?? BlockId.parse('none')
     const entry = { block, kind: 'monthlyItem' as const, index: 0, span: words }
     expect(runOperations(author.editor, [{ type: 'set', entry, changes }]).size).toBe(0)
   }
 
-  test.each<[Changes, string, object]>([
+  test.each<[FormChanges, string, object]>([
     [{ owners: '王芳' }, '（本项负责人：王芳）', { owners: ['王芳'], months: [], pending: false }],
     [{ budget: '500元' }, '（本项经费：500元）', { amount: { value: 500 } }],
     [{ due: '6月', owners: '王芳' }, '（时间：6月；负责人：王芳）', { months: [6], owners: ['王芳'] }],

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
 import type { Operation, SetFields } from '#shared/writing/operations.ts'
-import { rowsOf } from '#shared/writing/change/rowValues.ts'
+import { taskAndCostRows } from '#shared/writing/change/rowValues.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { rowDecision } from '#shared/plan/decisions/parts.ts'
@@ -44,7 +44,7 @@ function afterBoth(
   const notices: (readonly string[])[] = []
   author.editor.on('undoSkipped', (names) => notices.push(names))
   const rows = (): string[] =>
-    rowsOf(typedOf(author)).map(({ cells }) =>
+    taskAndCostRows(typedOf(author)).map(({ cells }) =>
       [cells.title, cells.owners, cells.budget].filter(Boolean).join('|'),
     )
   return { author, notices, rows }
@@ -125,7 +125,7 @@ test('[T5] a new row stays whole once a colleague has given it a budget', () => 
 const cost =
   (title: string, budget: string): Edit =>
   (text) => {
-    const row = rowsOf(text).find(({ cells }) => cells.title === title)
+    const row = taskAndCostRows(text).find(({ cells }) => cells.title === title)
     if (row === undefined) throw new Error(`no cost ${title}`)
     return { type: 'set', entry: row, changes: { budget } }
   }

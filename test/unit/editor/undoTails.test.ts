@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Changes } from '../../../client/features/fieldEditor/draft.ts'
+import type { FormChanges } from '../../../client/features/fieldEditor/draft.ts'
 import { saveEntries } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
 import { rowsOf, setCell } from '../../harness/taskRows.ts'
@@ -19,7 +19,7 @@ function rewrite(author: HeadlessEditor, words: string): void {
   author.editor.view.dispatch(author.editor.state.tr.insertText(words))
 }
 
-test.each<[string, string, Changes, Changes, string]>([
+test.each<[string, string, FormChanges, FormChanges, string]>([
   ['组织义务植树（经费：700元）。', '植树', { owners: '王芳' }, { budget: '700元' }, CHINESE],
   ['组织义务植树（负责人：王芳）。', '植树', { budget: '700元' }, { owners: '王芳' }, CHINESE],
   ['Plant trees (Budget: £70).', 'trees', { owners: 'Jo' }, { budget: '£70' }, ENGLISH],

@@ -3,9 +3,9 @@ import { join } from 'node:path'
 import { decodeUtf8 } from 'lib0/string'
 import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
-import { sectionsOf } from '../../../client/features/meeting/sections.ts'
+import { meetingSectionsOf } from '../../../client/features/meeting/sections.ts'
 import { exportPlan, FrozenFieldsError } from '#shared/documents/export/exportPlan.ts'
-import { columnShares, sectionsOf as pagesOf } from '#shared/documents/export/pages.ts'
+import { columnShares, pageSectionsOf } from '#shared/documents/export/pages.ts'
 import { withPrintedRanges } from '#shared/documents/export/printedRanges.ts'
 import { blocksToText } from '#shared/documents/export/text.ts'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
@@ -123,7 +123,7 @@ test.each([
 })
 
 test('the projector shows the annex as its last section', () => {
-  const sections = sectionsOf(renderPlan(importDoc(PLAN), 'annex').document.blocks, [])
+  const sections = meetingSectionsOf(renderPlan(importDoc(PLAN), 'annex').document.blocks, [])
   expect(blocksToText(sections.at(-1)?.blocks ?? [])).toMatch(/^附件\n任务分解表\n序号/u)
 })
 
@@ -189,7 +189,7 @@ Schedule
 March
 - Maureen will run a recruitment stall in the canteen on both of the open days (Budget: £1,250)`)
   const { blocks } = renderPlan(doc, 'annex').document
-  const { orientation, blocks: annex = [] } = pagesOf(blocks).at(-1) ?? {}
+  const { orientation, blocks: annex = [] } = pageSectionsOf(blocks).at(-1) ?? {}
   const widths = annex.at(-1)?.layout?.widths ?? []
   expect([orientation, widths.length]).toEqual(['landscape', 7])
   expect(widths[1]).toBeGreaterThan(333)

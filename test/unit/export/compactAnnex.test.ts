@@ -6,7 +6,7 @@ import { NEW_ANNEX } from '#shared/plan/blocks/block.ts'
 import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { writeDecisions } from '#shared/text/decisions.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
-import { textOf } from '#shared/reading/render/walk.ts'
+import { renderedText } from '#shared/reading/render/walk.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { FRONT } from '#shared/text/roots.ts'
 import { writeBlocks, writeFront } from '#shared/text/toDoc.ts'
@@ -36,7 +36,7 @@ function compact(doc: Y.Doc): Y.Doc {
 
 function rowsOf(doc: Y.Doc): string[] {
   const table = renderDocument(doc).blocks.findLast((block) => block.type === 'table')
-  return table?.rows.map((cells) => cells.map(({ blocks }) => textOf(blocks)).join('|')) ?? []
+  return table?.rows.map((cells) => cells.map(({ blocks }) => renderedText(blocks)).join('|')) ?? []
 }
 
 const goal = (words: string): string =>

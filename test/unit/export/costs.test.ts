@@ -12,7 +12,7 @@ import { totalBudget } from '#shared/reading/budget/total.ts'
 import { readPlanJson } from '#shared/reading/inputs/planJson.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { textOf } from '#shared/reading/render/walk.ts'
+import { renderedText } from '#shared/reading/render/walk.ts'
 import { freeze, frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
 import { canonical } from '#shared/record/journal.ts'
@@ -145,7 +145,7 @@ function annexed(doc: Y.Doc): Y.Doc {
 
 function sumRows(doc: Y.Doc): string[] {
   const table = renderPlan(doc).document.blocks.findLast((block) => block.type === 'table')
-  return table?.rows.slice(2).map((cells) => cells.map(({ blocks }) => textOf(blocks)).join('|')) ?? []
+  return table?.rows.slice(2).map((cells) => cells.map(({ blocks }) => renderedText(blocks)).join('|')) ?? []
 }
 
 describe('[R14] the annex', () => {
@@ -183,7 +183,7 @@ describe('[R14] the annex', () => {
       const { costs: _costs, budget: _budget, ...plan } = readPlan(...text)
       return plan
     })
-    expect(textOf(released.document.blocks)).toMatch(/合计\s*3,000\s*$/u)
+    expect(renderedText(released.document.blocks)).toMatch(/合计\s*3,000\s*$/u)
     const fingerprint = fingerprintOf(canonical(released))
     expect(freeze(doc).fingerprint).not.toBe(fingerprint)
     expect(freeze(doc, fingerprint).fingerprint).toBe(fingerprint)

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { hasCompactHead } from '#shared/documents/export/compactHead.ts'
 import { exportPlan } from '#shared/documents/export/exportPlan.ts'
-import { sectionsOf } from '#shared/documents/export/pages.ts'
+import { pageSectionsOf } from '#shared/documents/export/pages.ts'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
 import { readInput } from '#shared/reading/inputs/formats/readInput.ts'
 import { blocksOfDocument } from '#shared/reading/inputs/textToBlocks.ts'
@@ -90,7 +90,7 @@ describe('a notice with a red head and a landscape attachment', () => {
   })
 
   test('gives up the blank lines of its red head only to stay on one page', () => {
-    const [first = { orientation: 'portrait', blocks: [] }] = sectionsOf(renderDocument(notice()).blocks)
+    const [first = { orientation: 'portrait', blocks: [] }] = pageSectionsOf(renderDocument(notice()).blocks)
     const texts = [first.blocks.slice(0, 3), first.blocks, [...first.blocks, ...first.blocks]]
     expect(texts.map((blocks) => hasCompactHead({ ...first, blocks }))).toEqual([false, true, false])
   })
@@ -207,7 +207,7 @@ test.each([
   ['办好三件事。\n附件：月度安排\n三月份：\n1.组织踏青。', []],
   ['办好三件事。\n附件二\n参赛名单\n名单另发。', ['label 附件二', 'annexTitle 参赛名单']],
 ])('主送机关 and 附件 are laid out as in GB/T 9704: %j', (text, parts) => {
-  const sections = sectionsOf(renderDocument(importDoc(`分会2027年工作计划\n${text}`)).blocks)
+  const sections = pageSectionsOf(renderDocument(importDoc(`分会2027年工作计划\n${text}`)).blocks)
   const blocks = sections.flatMap((one) => one.blocks)
   expect(
     blocks.flatMap((block) => (block.layout?.part ? `${block.layout.part} ${textOf(block)}` : [])),
@@ -220,7 +220,7 @@ test('a table without widths gets them from its content, and older widths change
   const task = cell('组织全体会员到郊外踏青并举办摄影比赛')
   const plain = node('table', {}, row(month, task))
   const older = { ...plain, content: [row({ ...month, attrs: { ...month.attrs, colwidth: [300] } }, task)] }
-  const [{ blocks } = { blocks: [] }] = sectionsOf(renderDocument(docOfNodes([plain])).blocks)
+  const [{ blocks } = { blocks: [] }] = pageSectionsOf(renderDocument(docOfNodes([plain])).blocks)
   expect(blocks[0]?.layout?.widths).toEqual([149, 851])
   const frozen = freeze(docOfNodes([older]))
   expect(frozen).toEqual(freeze(docOfNodes([plain])))

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { formatDate } from '../../../client/i18n/dates.ts'
+import { formatScreenDate } from '../../../client/i18n/dates.ts'
 
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 
@@ -10,6 +10,6 @@ test.each([
 ])('with the languages %j, an English screen shows %s', (languages, date) => {
   const stub = vi.spyOn(navigator, 'languages', 'get').mockReturnValue(languages)
   onTestFinished(() => stub.mockRestore())
-  expect(formatDate('2026-12-28', 'en')).toBe(date)
-  expect(formatDate('2026-12-28', 'zh-Hans')).toBe('2026年12月28日')
+  expect(formatScreenDate('2026-12-28', 'en')).toBe(date)
+  expect(formatScreenDate('2026-12-28', 'zh-Hans')).toBe('2026年12月28日')
 })

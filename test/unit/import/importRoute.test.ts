@@ -5,7 +5,7 @@ import { readPlan } from '../../../server/library/index.ts'
 import { decode } from '../../../server/store/text/textJobs.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
-import { Refusal } from '#shared/plan/validation/refusals.ts'
+import { RefusalBody } from '#shared/plan/validation/refusals.ts'
 import type { Role } from '#shared/record/roles.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { PlanImported } from '#shared/wire/routes/imports.ts'
@@ -129,7 +129,7 @@ test.each(['docx', 'json'] as const)('the images of a %s file are stored', async
 test('a collection needs a part, and what is left out is listed', async () => {
   const name = 'name=plans.txt'
   for (const query of [name, `${name}&part=3`])
-    expect((await put(id, COLLECTION, query)).as(Refusal).invalid).toEqual({
+    expect((await put(id, COLLECTION, query)).as(RefusalBody).invalid).toEqual({
       in: 'query',
       field: 'part',
       reason: 'Expected a number from 1 to 2, for the plans in the file',
@@ -149,7 +149,10 @@ test.each([
   ['a\n'.repeat(50_001), '413 too-large', 'over 50,000 paragraphs'],
 ])('an unreadable file is explained, and makes no plan (%#)', async (file, said, reason) => {
   const answer = await put(id, file)
-  expect([answer.said, answer.as(Refusal).invalid?.reason]).toEqual([said, expect.stringContaining(reason)])
+  expect([answer.said, answer.as(RefusalBody).invalid?.reason]).toEqual([
+    said,
+    expect.stringContaining(reason),
+  ])
   expect(await app.store.plans.isIdTaken(id)).toBe(false)
 })
 

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { importWords } from '../../../client/features/import/messages.ts'
-import { readImport } from '../../../client/features/import/readImport.ts'
+import { readImportSource } from '../../../client/features/import/readImportSource.ts'
 
 // The UI language is read from localStorage.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
@@ -21,7 +21,7 @@ it('[R8] an import that times out is stopped and reported as too-much', async ()
     },
   )
   const source = { kind: 'file', file: 'plan.docx', bytes: new Uint8Array(1), withoutClutter: false } as const
-  const reading = readImport(source, new AbortController().signal)
+  const reading = readImportSource(source, new AbortController().signal)
   await vi.advanceTimersByTimeAsync(60_000)
   expect(await reading).toEqual({ ok: false, why: 'too-much' })
   expect(terminate).toHaveBeenCalledOnce()
@@ -38,7 +38,7 @@ it('reports progress, and ends the worker when stopped', async () => {
   )
   const abort = new AbortController()
   const source = { kind: 'file', file: 'plan.xlsx', bytes: new Uint8Array(1), withoutClutter: false } as const
-  await expect(readImport(source, abort.signal, () => abort.abort())).rejects.toThrow('aborted')
+  await expect(readImportSource(source, abort.signal, () => abort.abort())).rejects.toThrow('aborted')
   expect(terminate).toHaveBeenCalledOnce()
 })
 

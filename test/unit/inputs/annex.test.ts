@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { renderDocument } from '#shared/reading/paper/render.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import { readText } from '../../../client/editor/paste/readText.ts'
+import { readPastedText } from '../../../client/editor/paste/readPastedText.ts'
 import { annexDoc, CHINESE, ENGLISH, exportDraft } from '../../fixtures/review/annexPlan.ts'
 import {
   addRow,
@@ -75,7 +75,7 @@ test.each(
 })
 
 test('a paper that is pasted into the editor is read alike', () => {
-  const { front, blocks } = readText(PAPER)
+  const { front, blocks } = readPastedText(PAPER)
   const doc = new Y.Doc()
   writeBlocks(doc, front, blocks)
   expect(storedText(doc)).not.toContain('任务分解表')

@@ -5,7 +5,7 @@ import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { withTabTables } from '#shared/reading/inputs/formats/tabTables.ts'
 import { proofread } from '#shared/reading/proofreading/proofread.ts'
 import { TABLE } from '#shared/reading/reader/text/lines.ts'
-import { readText } from '../../../client/editor/paste/readText.ts'
+import { readPastedText } from '../../../client/editor/paste/readPastedText.ts'
 import { importOf } from '../../harness/importing.ts'
 
 const TITLE = '云岭中学工会2027年工作计划\n'
@@ -141,7 +141,7 @@ describe('a list whose items have tabs', () => {
   ])('keeps each item of %s', async (name, text) => {
     const items = ['5 Hold the quiz', '6,7 Run the club', '8 Visit the branches', '9 Hold the fair']
     expect((await importOf(text, name)).items).toEqual(items)
-    const { blocks, plan } = readText(text)
+    const { blocks, plan } = readPastedText(text)
     expect([blocks.filter(({ cell }) => cell), plan.monthly.length]).toEqual([[], 4])
   })
 

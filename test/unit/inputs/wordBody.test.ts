@@ -1,6 +1,6 @@
 import { strToU8, zipSync } from 'fflate'
 import { expect, test } from 'vitest'
-import { cellText, WordBody } from '#shared/documents/review/wordBody.ts'
+import { wordCellText, WordBody } from '#shared/documents/review/wordBody.ts'
 import { textOfFile } from '#shared/reading/inputs/readFile.ts'
 
 const run = (text: string): string => `<r><t>${text}</t></r>`
@@ -28,7 +28,7 @@ function readBoth(body: string): { imported: string[]; reviewed: string[] } {
         rows?.map((cells) =>
           cells
             .filter(({ continues }) => !continues)
-            .map(cellText)
+            .map(wordCellText)
             .join('|'),
         ) ?? text,
     ),

@@ -5,7 +5,7 @@ import { unchangedPassages } from '#shared/documents/lastLook/unchangedPassages.
 import { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { trackedIn } from '#shared/plugins/year/progress/tracked.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
-import type { Decision } from '#shared/record/consultation.ts'
+import type { CommentDecision } from '#shared/record/consultation.ts'
 import { anchorOn, anchorOnSection } from '#shared/text/anchors.ts'
 import { dismissNote, readNotes, writeNotes } from '#shared/text/draftNotes.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
@@ -120,7 +120,7 @@ describe('an answered comment', () => {
   /** Whether a comment on 45000 is listed after this edit of its paragraph. */
   function isListed(
     text: string,
-    decision: Decision,
+    decision: CommentDecision,
     edit: (paragraph: Y.XmlText) => void = () => undefined,
     more = {},
   ): boolean {

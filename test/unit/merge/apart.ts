@@ -3,7 +3,7 @@ import type * as Y from 'yjs'
 import type { Change } from '#shared/writing/change/change.ts'
 import { sumsOfPlan } from '#shared/writing/costs/sums.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
-import type { Changes } from '#shared/writing/fields/rewrite.ts'
+import type { ChangedWords } from '#shared/writing/fields/rewrite.ts'
 import type { Operation, RowRef } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { write } from '#shared/writing/write.ts'
@@ -26,7 +26,7 @@ export const operation =
     return change
   }
 
-export const set = (words: string, changes: Changes): Edit =>
+export const set = (words: string, changes: ChangedWords): Edit =>
   operation((text) => ({ type: 'set', entry: rowWith(text, words), changes }))
 export const remove = (words: string): Edit =>
   operation((text) => ({ type: 'delete', entry: rowWith(text, words) }))

@@ -3,13 +3,13 @@ import { expect, test } from 'vitest'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { createNode, type Node, ownText } from '#shared/text/merge/node.ts'
-import { withText } from '#shared/text/merge/applying/withText.ts'
+import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 
 /** Blocks are separated by `|`. Each is an id's letter, a month if it is an item, a colon and the text. */
 const bodyOf = (text: string): Node[] =>
   text.split('|').map((line) => {
     const [, id, months, words = ''] = /^(\w)(\d*):(.*)$/u.exec(line) ?? []
-    return withText(
+    return nodeWithText(
       months ? createNode('monthlyItem', { id, months }) : createNode('paragraph', { id }),
       words,
     )

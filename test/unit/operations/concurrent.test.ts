@@ -6,7 +6,7 @@ import { PlanId } from '#shared/plan/ids.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { OperationRequest } from '#shared/writing/requests/operationSchema.ts'
-import { rowsOf } from '#shared/writing/change/rowValues.ts'
+import { taskAndCostRows } from '#shared/writing/change/rowValues.ts'
 import { readText } from '#shared/writing/write.ts'
 import { linesIn, planOf, tableOf } from '../../harness/operations.ts'
 import { newId } from '../../harness/testApp.ts'
@@ -29,7 +29,8 @@ function send(body: string, ...drafts: Draft[]) {
   const encoded = () => ({ plan: PlanId.parse(newId()), updates: [Y.encodeStateAsUpdate(doc)] })
   const base = encoded()
   const refOf = (words: unknown) => {
-    const { block, kind, index } = rowsOf(text).find(({ cells }) => cells.title.includes(String(words))) ?? {}
+    const { block, kind, index } =
+      taskAndCostRows(text).find(({ cells }) => cells.title.includes(String(words))) ?? {}
     return { block, kind, index }
   }
   const results = drafts.map((draft, index) => {
@@ -42,7 +43,7 @@ function send(body: string, ...drafts: Draft[]) {
     return result
   })
   const after = readText(blocksOfDoc(doc))
-  return { last: results.at(-1), lines: linesIn(after).slice(1), rows: rowsOf(after) }
+  return { last: results.at(-1), lines: linesIn(after).slice(1), rows: taskAndCostRows(after) }
 }
 
 const TWO_GOALS = '## Goals\nHold 4 socials; recruit 20 members.'

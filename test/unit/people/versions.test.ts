@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import * as Y from 'yjs'
 import { MAX_NAME_LENGTH, MAX_VERSIONS_PER_MINUTE } from '#shared/plan/validation/limits.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { Version, VersionRow } from '#shared/wire/history.ts'
+import { SavedVersion, VersionRow } from '#shared/wire/history.ts'
 import { TestApp, newId } from '../../harness/testApp.ts'
 
-const textsOf = ({ state }: Version): string[] => {
+const textsOf = ({ state }: SavedVersion): string[] => {
   const doc = new Y.Doc()
   Y.applyUpdate(doc, new Uint8Array(Buffer.from(state, 'base64')))
   return blocksOfDoc(doc).blocks.map(({ text }) => text)
@@ -25,7 +25,7 @@ describe('a plan’s history', () => {
       at: app.clock,
     })
     expect((await chair.send('GET', path)).as(VersionRow.array())).toHaveLength(1)
-    expect(textsOf((await chair.send('GET', `${path}/1`)).as(Version))).toEqual([
+    expect(textsOf((await chair.send('GET', `${path}/1`)).as(SavedVersion))).toEqual([
       '工作目标',
       '全年新建兴趣小组6个。',
     ])

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { withText } from '#shared/text/merge/applying/withText.ts'
+import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 import { createNode, isImage, type Node, ownText } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
@@ -13,7 +13,7 @@ const [CARE, ROOM, GAMES] = [
 const CAPTION = '教职工拔河比赛'
 const PHOTO = createNode('image', { id: 'photo', file: 'a'.repeat(64), width: 4, height: 3 })
 const paragraph = (text: string, id: string, attrs = {}): Node =>
-  withText(createNode('paragraph', { id, ...attrs }), text)
+  nodeWithText(createNode('paragraph', { id, ...attrs }), text)
 
 /** A summary whose second section has these paragraphs, and then a photo with its caption. */
 function summary(paragraphs: string[]): PolishedPlan {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { INSTRUCTIONS } from '#shared/documents/polish/copy.ts'
+import { POLISH_INSTRUCTIONS } from '#shared/documents/polish/copy.ts'
 import { FileInfo } from '#shared/plan/files/file.ts'
 import { ownText } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
@@ -31,7 +31,7 @@ describe('what surrounds the revised text is ignored', () => {
     ['an opener and an offer', `好的，以下是润色后的内容：\n\n${POLISHED}\n\n如需更正式的语气，请告诉我。`],
     ['an opener on the first line', `润色如下：${POLISHED}`],
     ['a colleague', `王主席您好：\n我看了一遍，动得不多\n${POLISHED}\n您看行不行？`],
-    ['the instruction', `${INSTRUCTIONS['zh-Hans']}\n\n${POLISHED}`],
+    ['the instruction', `${POLISH_INSTRUCTIONS['zh-Hans']}\n\n${POLISHED}`],
     ['a code fence', `供参考\n\`\`\`markdown\n${POLISHED}\n\`\`\`\n全文共3段。`],
     [
       'notes after it',

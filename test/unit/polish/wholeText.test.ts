@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isCurrent } from '#shared/documents/polish/paste.ts'
+import { isBaseUnchanged } from '#shared/documents/polish/paste.ts'
 import { FileInfo } from '#shared/plan/files/file.ts'
 import { readWarnings, settleWarning } from '#shared/text/factWarnings.ts'
 import { isImage } from '#shared/text/merge/node.ts'
@@ -87,9 +87,9 @@ test('a version is outdated by an edit after the comparison', () => {
   const summary = polishedSummary(REPORTS)
   const version = summary.read(REWRITE)
   if (version?.scope !== 'whole') throw new Error('not whole')
-  expect(isCurrent(summary.doc, version)).toBe(true)
+  expect(isBaseUnchanged(summary.doc, version)).toBe(true)
   summary.type('工作情况', '各项工作')
-  expect(isCurrent(summary.doc, version)).toBe(false)
+  expect(isBaseUnchanged(summary.doc, version)).toBe(false)
 })
 
 test('another committee’s summary is refused, although it has the same template sentences', () => {

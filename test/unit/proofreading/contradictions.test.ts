@@ -5,7 +5,7 @@ import { wordsDecision } from '#shared/plan/decisions/parts.ts'
 import { contradictionsOf } from '#shared/reading/proofreading/contradictions/contradictions.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
-import type { Changes } from '#shared/writing/fields/rewrite.ts'
+import type { ChangedWords } from '#shared/writing/fields/rewrite.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { fixOf } from '../../harness/correcting.ts'
 import { testId } from '../../harness/ids.ts'
@@ -182,7 +182,7 @@ test('[R16] a former owner stays a known name', () => {
   expect(inShort(cleared)).toEqual(['owners 何秀英 / '])
 })
 
-const changed = (source: string, words: string, ...steps: Changes[]): ReadText =>
+const changed = (source: string, words: string, ...steps: ChangedWords[]): ReadText =>
   steps.reduce(
     (text, changes) => written(text, { type: 'set', entry: entryWith(text, words), changes }),
     textOf(source),
@@ -190,7 +190,7 @@ const changed = (source: string, words: string, ...steps: Changes[]): ReadText =
 const tableWith = (row: string): string =>
   `# Plan 2027\n\n| Activity | When | Who | Cost | Notes |\n|---|---|---|---|---|\n| ${row} |`
 
-test.each<[string, Changes[], string[]]>([
+test.each<[string, ChangedWords[], string[]]>([
   [`${MARCH}春游，由王芳负责，王芳带急救包`, [{ owners: '李红' }], ['owners 王芳 / 李红']],
   [
     `${MARCH}春游，由王芳负责，王芳带急救包`,

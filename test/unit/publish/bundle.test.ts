@@ -4,7 +4,7 @@ import { generatePrivateKey, publicKeyOf, signText } from '../../../server/store
 import { type BundleContent, encodeLine, writeBundle } from '#shared/documents/bundle/format.ts'
 import { reportVerdict } from '#shared/documents/bundle/report.ts'
 import { type Expected, verifyBundle } from '#shared/documents/bundle/verify.ts'
-import { codeOf } from '#shared/record/adoption/code.ts'
+import { checkCodeOf } from '#shared/record/adoption/code.ts'
 import { sealText } from '#shared/record/adoption/seal.ts'
 import { RawEvent } from '#shared/record/events.ts'
 import { canonical, stamp } from '#shared/record/journal.ts'
@@ -30,7 +30,14 @@ async function bundled() {
   const verdict = await check(file)
   if (!verdict.ok) throw new Error(verdict.fault)
   const { bundle } = verdict
-  return { get, file, lines: file.split(/(?<=\n)/u), bundle, code: codeOf(fingerprint), key: bundle.seal.key }
+  return {
+    get,
+    file,
+    lines: file.split(/(?<=\n)/u),
+    bundle,
+    code: checkCodeOf(fingerprint),
+    key: bundle.seal.key,
+  }
 }
 
 function rechain(lines: string[]): string[] {

@@ -3,13 +3,13 @@ import mammoth from 'mammoth'
 import { expect, test } from 'vitest'
 import { DownloadLink } from '#shared/documents/export/formats.ts'
 import { comparison } from '#shared/documents/papers/comparison.ts'
-import { factsOf } from '#shared/documents/papers/facts.ts'
+import { paperFactsOf } from '#shared/documents/papers/facts.ts'
 import type { MaterialsRequest } from '#shared/documents/papers/materials.ts'
 import { breakTitle, wrappingWidth } from '#shared/documents/papers/title.ts'
 import { dayAt, isoDate } from '#shared/plan/calendar/days.ts'
 import { BlockId, type PlanId } from '#shared/plan/ids.ts'
 import { blockText, walk } from '#shared/reading/render/walk.ts'
-import { codeOf } from '#shared/record/adoption/code.ts'
+import { checkCodeOf } from '#shared/record/adoption/code.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import { PRESETS } from '#shared/record/adoption/presets.ts'
 import { meetingOf } from '#shared/record/meeting.ts'
@@ -127,7 +127,7 @@ test('after a named vote, the papers tell the discussion and the result, with th
   expect(await text('决议')).not.toMatch(/须|至少|达到|合法有效|会议要求|____/u)
   expect(await text('公示')).toMatch(/公示期：2026年1月8日至2026年1月23日.*联系人：李文5550123/u)
   expect(Object.keys(unzipSync(bytes('公示'))).join()).toMatch(/word\/media\/\w+\.png/u)
-  const code = codeOf(ballot.fingerprint)
+  const code = checkCodeOf(ballot.fingerprint)
   for (const name of ['采纳情况表', '会议记录', '决议', '公示']) {
     expect(zipEntry(bytes(name), 'word/footer1.xml')).toContain(code)
     expect(await text(name)).not.toMatch(/校验码|公钥|[0-9a-f]{16}/u)
@@ -185,7 +185,7 @@ test('the table of amendments lists changed, added and deleted passages by secti
     isAmendment: true,
     report: null,
   }
-  const paper = comparison(factsOf({ ...amended.document, ...source }), original, amended)
+  const paper = comparison(paperFactsOf({ ...amended.document, ...source }), original, amended)
   const rows = paper.blocks.flatMap((block) => (block.type === 'table' ? block.rows : []))
   expect(
     rows.map((row) =>

@@ -3,7 +3,7 @@ import { routeOf } from '../../../client/sw/rules.ts'
 import { makeApp } from '../../../server/http/app.ts'
 import { readConfig } from '../../../server/lib/config.ts'
 import { readRecordState } from '../../../server/store/record/recordState.ts'
-import { codeOf } from '#shared/record/adoption/code.ts'
+import { checkCodeOf } from '#shared/record/adoption/code.ts'
 import { PlanCreated } from '#shared/wire/api.ts'
 import { publishingApi } from '#shared/wire/routes/publishing.ts'
 import { adopt, post } from '../../harness/adoption.ts'
@@ -30,7 +30,13 @@ async function published() {
 test('the page shows text, code, period and totals without a login, and names nobody', async () => {
   const { app, reader, plan, url, html, fingerprint } = await published()
   await post(reader, plan, OBJECTION)
-  for (const text of ['兴趣小组6个', codeOf(fingerprint), '2026年1月8日至2026年1月23日', '同意5票', '公示中'])
+  for (const text of [
+    '兴趣小组6个',
+    checkCodeOf(fingerprint),
+    '2026年1月8日至2026年1月23日',
+    '同意5票',
+    '公示中',
+  ])
     expect(await html()).toContain(text)
   expect(await html()).toMatch(
     /<h1>公示<\/h1>.*公示期.*联系人：青杨路小学工会.*兴趣小组6个.*同意5票.*校验码/su,

@@ -1,7 +1,7 @@
 /** Every paper of every kind of meeting, read for statements that no event supports. */
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { type Facts, factsOf } from '#shared/documents/papers/facts.ts'
+import { type Facts, paperFactsOf } from '#shared/documents/papers/facts.ts'
 import { listMaterials } from '#shared/documents/papers/materials.ts'
 import { reportPaper } from '#shared/documents/papers/report.ts'
 import { paperSource } from '#shared/documents/papers/source.ts'
@@ -100,7 +100,7 @@ function read(state: Awaited<ReturnType<typeof readRecordState>>, source: string
     ? all.filter(({ past, kind }) => past ?? ['report', 'comparison'].includes(kind))
     : all
   const papers = materials.flatMap((material) => {
-    const facts: Facts = factsOf(paperSource(record, text.document, material.past))
+    const facts: Facts = paperFactsOf(paperSource(record, text.document, material.past))
     const paper =
       material.kind === 'report' && facts.report
         ? reportPaper(facts.report)

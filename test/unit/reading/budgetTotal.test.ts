@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { Plan } from '#shared/plan/plan.ts'
 import { LEFT_OUT } from '#shared/reading/budget/schema.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
-import { budgetLines } from '#shared/reading/budget/words.ts'
+import { budgetSummaryLines } from '#shared/reading/budget/words.ts'
 import { BUDGET_NOTE } from '#shared/reading/inputs/exportMarks.ts'
 import { testId } from '../../harness/ids.ts'
 import { planOf } from '../../harness/reading.ts'
 
 function linesOf(text: string): string[] {
   const plan = planOf(text)
-  return budgetLines(totalBudget(plan), plan.lang)
+  return budgetSummaryLines(totalBudget(plan), plan.lang)
 }
 const schedule = (items: string[]): string => `2027年工作计划\n一、月程安排\n三月份：\n${items.join('\n')}`
 const withBudgets = (budgets: string[]): string[] =>
@@ -71,5 +71,7 @@ test.each(Plan.shape.lang.options)('an import recognises every line that a workb
     words: '5元',
     reason,
   }))
-  expect(budgetLines({ sums: [], notes }, lang).filter((line) => BUDGET_NOTE.test(line))).toHaveLength(6)
+  expect(budgetSummaryLines({ sums: [], notes }, lang).filter((line) => BUDGET_NOTE.test(line))).toHaveLength(
+    6,
+  )
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
-import { type Quoted, rowDecision, valueDecision } from '#shared/plan/decisions/parts.ts'
+import { type QuotedPart, rowDecision, valueDecision } from '#shared/plan/decisions/parts.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { namesIn } from '#shared/reading/reader/values/people.ts'
@@ -10,7 +10,7 @@ import { itemsOf, planGoalsOf, planOf } from '../../harness/reading.ts'
 const TITLE = '2027年工会工作计划'
 
 /** The plan with the decisions that an earlier release stored for the block that has these words. */
-function decided(text: string, words: string, decisionsFor: (block: Quoted['block']) => Decisions) {
+function decided(text: string, words: string, decisionsFor: (block: QuotedPart['block']) => Decisions) {
   const { front, blocks } = readSource(text, testId)
   const { id } = blocks.findLast((block) => block.text.includes(words)) ?? expect.unreachable()
   return readPlan({ ...front, decisions: decisionsFor(id) }, blocks)

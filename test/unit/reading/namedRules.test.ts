@@ -4,13 +4,13 @@ import { NON_RECURRING } from '#shared/reading/reader/items/recurringWork.ts'
 import { DOCUMENT_DATES, NOT_PLANNED } from '#shared/reading/reader/items/tense.ts'
 import { REMARKS } from '#shared/reading/reader/lines/lineKinds.ts'
 import { SCHEDULE_ENDS } from '#shared/reading/reader/lines/scheduleEnds.ts'
-import type { Rule } from '#shared/reading/reader/text/namedRule.ts'
+import type { NamedRule } from '#shared/reading/reader/text/namedRule.ts'
 import { CERTAIN_WRAPS } from '#shared/reading/reader/repairs/wrappedLines.ts'
 
-const firstMatch = <Input>(rules: readonly Rule<Input>[], input: Input): string | undefined =>
+const firstMatch = <Input>(rules: readonly NamedRule<Input>[], input: Input): string | undefined =>
   rules.find(({ matches }) => matches(input))?.name
 
-const TEXT_RULES: Record<string, readonly Rule<string>[]> = {
+const TEXT_RULES: Record<string, readonly NamedRule<string>[]> = {
   DATE_ONLY_CLAUSES,
   DOCUMENT_DATES,
   NON_RECURRING,

@@ -4,18 +4,21 @@ import { langOf } from '#shared/plan/blocks/lang.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
-import { entryIn, newEntry, sentenceOf } from '#shared/writing/fields/entry.ts'
-import { type Changes, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
+import { entryIn, newEntry, sentenceSpanOf } from '#shared/writing/fields/entry.ts'
+import { type ChangedWords, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 import type { RewriteOptions } from '#shared/writing/fields/writeField.ts'
 import { testId } from '../../harness/ids.ts'
 
 const goal = (text: string, index = 0) => ({ ...newEntry('goal'), text, index })
 const item = (text: string) => ({ ...newEntry('monthlyItem', [3]), text })
 
-const written = (entry: ReturnType<typeof newEntry>, changes: Changes, options?: RewriteOptions): string =>
-  rewriteEntry(entry, changes, langOf([entry.text]), options).edits.reduce(applyEdit, entry.text)
+const written = (
+  entry: ReturnType<typeof newEntry>,
+  changes: ChangedWords,
+  options?: RewriteOptions,
+): string => rewriteEntry(entry, changes, langOf([entry.text]), options).edits.reduce(applyEdit, entry.text)
 
-type Case = [string, Changes, string]
+type Case = [string, ChangedWords, string]
 
 describe('setting a field', () => {
   it.each<Case>([
@@ -148,7 +151,7 @@ describe('setting a field', () => {
     ).toBe('举办培训4期（负责人：何静）。编印简报6期（负责人：罗斌）。新建球场2个（负责人：何静）。')
   })
 
-  it.each<[string, Changes, string]>([
+  it.each<[string, ChangedWords, string]>([
     ['慰问职工12人次，经费3000元。', { budget: '500元' }, '慰问职工12人次，经费3000元（经费：500元）。'],
     ['Fix 9 repairs in every ten.', { target: '90%' }, 'Fix 9 repairs in every ten (Target: 90%).'],
     ['新建球场2个，新建浴室3间。', { target: '5个' }, '新建球场2个（本目标指标：5个），新建浴室3间。'],
@@ -158,12 +161,12 @@ describe('setting a field', () => {
   })
 
   it('shows the sentence without half of a bracket', () => {
-    expect(sentenceOf(item('春游（地点：西山；负责人：何静）。'))).toEqual({ start: 0, end: 2 })
+    expect(sentenceSpanOf(item('春游（地点：西山；负责人：何静）。'))).toEqual({ start: 0, end: 2 })
   })
 })
 
 /** Sets fields of an entry in the plan's last block but `back`, and reads the plan again. */
-function edited(lines: string[], kind: EntryKind, changes: Changes, back = 0) {
+function edited(lines: string[], kind: EntryKind, changes: ChangedWords, back = 0) {
   const { front, blocks } = readSource(lines.join('\n'), testId)
   const read = makeReader()(front, blocks)
   const at = blocks.length - 1 - back

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { BlockId, EventId, UserId } from '#shared/plan/ids.ts'
 import { StampedPlanEvent } from '#shared/record/events.ts'
-import { firstBroken, stamp, type Stamped, verify } from '#shared/record/journal.ts'
+import { firstBroken, stamp, type Stamped, firstInvalidEvent } from '#shared/record/journal.ts'
 import { threadsOf } from '../../harness/record.ts'
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
@@ -32,7 +32,7 @@ const withErased = (events: Stamped[], ...seqs: number[]): Stamped[] =>
 describe('[J2] a missing event body', () => {
   it('verifies only if its author erased it in a later event', async () => {
     const explained = withErased(journal(comment, erase(me, eventId(1))), 1)
-    expect(await verify('s', explained, sha256)).toBeNull()
+    expect(await firstInvalidEvent('s', explained, sha256)).toBeNull()
     for (const events of [
       withErased(journal(comment), 1),
       withErased(journal(comment, erase(other, eventId(1))), 1),
@@ -40,7 +40,7 @@ describe('[J2] a missing event body', () => {
     ]) {
       const missing = events.find((event) => event.body === null)?.seq
       expect(await firstBroken('s', events, sha256)).toBeNull()
-      expect(await verify('s', events, sha256)).toBe(missing)
+      expect(await firstInvalidEvent('s', events, sha256)).toBe(missing)
     }
   })
 
@@ -50,7 +50,7 @@ describe('[J2] a missing event body', () => {
       body: { ...comment.body, text: '坏' },
       salt: null,
     }))
-    expect(await verify('s', forged, sha256)).toBe(1)
+    expect(await firstInvalidEvent('s', forged, sha256)).toBe(1)
   })
 })
 

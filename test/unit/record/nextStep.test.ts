@@ -7,7 +7,7 @@ import { nextStep, type PlanFacts } from '#shared/record/nextStep.ts'
 import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
 import { Role } from '#shared/record/roles.ts'
 import { Standing, stepsOf } from '#shared/record/standing.ts'
-import type { PlanEventBody } from '#shared/record/subjects.ts'
+import type { SubjectEventBody } from '#shared/record/subjects.ts'
 import { UNANIMOUS } from '../../harness/adoption.ts'
 import { ANCHOR } from '../../harness/testApp.ts'
 
@@ -18,7 +18,7 @@ const userOf = (role: Role): UserId => UserId.parse(role.padEnd(22, '0'))
 const eventId = (index: number): EventId => EventId.parse(`e${index}`.padEnd(22, 'x'))
 const voter = (role: Role) => ({ id: userOf(role), name: role })
 
-type Act = readonly [Role, PlanEventBody]
+type Act = readonly [Role, SubjectEventBody]
 
 const motion = { fingerprint: 'a'.repeat(64), meeting: '委员会', rule: PRESETS.committee.rule, eligible: 5 }
 const inRound = { round: eventId(0), fingerprint: motion.fingerprint }

@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import {
-  formatDay,
+  formatVersionDay,
   formatReason,
-  formatTime,
+  formatClockTime,
   formatWriters,
 } from '../../../client/features/history/versionLabels.ts'
 import type { VersionRow } from '#shared/wire/history.ts'
@@ -23,7 +23,7 @@ const row = (overrides: Partial<VersionRow>): VersionRow => ({
 it('formats a version’s day as today, yesterday or a date, with the year if it differs', () => {
   const now = new Date(2026, 0, 1, 0, 30).getTime()
   const dayLabel = (...when: [number, number, number, number]): string =>
-    formatDay(new Date(...when).getTime(), now)
+    formatVersionDay(new Date(...when).getTime(), now)
   expect(dayLabel(2026, 0, 1, 0)).toBe('今天')
   expect(dayLabel(2025, 11, 31, 23)).toBe('昨天')
   expect(dayLabel(2025, 11, 30, 23)).toBe('2025年12月30日')
@@ -42,7 +42,7 @@ it('writes five past midnight as 00:05, also in browsers whose 24-hour clock run
     )
   })
   onTestFinished(() => olderChrome.mockRestore())
-  expect(formatTime(new Date(2026, 0, 1, 0, 5).getTime())).toBe('00:05')
+  expect(formatClockTime(new Date(2026, 0, 1, 0, 5).getTime())).toBe('00:05')
 })
 
 it('describes why a version was saved and who wrote it, shortening long lists', () => {

@@ -12,7 +12,7 @@ import { importArchive } from '../../../server/store/archive/importArchive.ts'
 import { planScope } from '../../../server/store/record/journal.ts'
 import { loadProgress } from '../../../server/plugins/year/progress/loadProgress.ts'
 import { DownloadLink } from '#shared/documents/export/formats.ts'
-import { BLANK } from '#shared/documents/papers/words.ts'
+import { PEN_BLANK } from '#shared/documents/papers/words.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { PlanCreated } from '#shared/wire/api.ts'
@@ -146,7 +146,7 @@ test('the minutes of an earlier vote whose text is lost have a blank for its tit
   const materials = { kind: 'minutes', round: ballot.round, today: '2026-01-08' }
   const { path } = (await back.send('POST', `/plans/${plan}/downloads`, { materials })).as(DownloadLink)
   const minutes = zipEntry(await (await app.hono.request(path, {}, {})).bytes(), 'word/document.xml')
-  expect(minutes.replaceAll(/<[^>]+>/gu, '')).toContain(`《${BLANK}（草案）》`)
+  expect(minutes.replaceAll(/<[^>]+>/gu, '')).toContain(`《${PEN_BLANK}（草案）》`)
 })
 
 test('a closed year keeps its totals', async () => {

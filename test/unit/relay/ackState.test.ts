@@ -3,9 +3,9 @@ import {
   type AckState,
   type Reply,
   INITIAL_ACK_STATE,
-  type Outcome,
+  type FrameOutcome,
   refusalToWrite,
-  settle,
+  settleFrame,
 } from '../../../server/relay/connection/ackState.ts'
 import { TEXT_SCHEMA } from '#shared/text/schema.ts'
 
@@ -19,11 +19,11 @@ function play(frames: string): { settled: number; answers: string } {
   const short: Record<Reply['kind'], string> = { none: '-', stale: 'stale', resync: '?', refused: 'x' }
   for (const [index, frame] of frames.split('').entries()) {
     const at = { nth: index + 1, step2: frame === 'K' || frame === 'G' }
-    const outcome: Outcome =
+    const outcome: FrameOutcome =
       frame === 'r' || frame === 'R'
         ? { ...at, kind: 'refused', code: frame === 'r' ? 'not-allowed' : 'malformed' }
         : { ...at, kind: frame.toLowerCase() === 'k' ? 'kept' : 'gap' }
-    const settled = settle(state, outcome)
+    const settled = settleFrame(state, outcome)
     state = settled.ackState
     answers += short[settled.reply.kind]
   }

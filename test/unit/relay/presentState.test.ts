@@ -7,7 +7,7 @@ import { disableFormattingCleanup } from '../../../client/sync/yjs/formattingCle
 import { BlockId, type PlanId } from '#shared/plan/ids.ts'
 import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { readDecisions, writeDecisions } from '#shared/text/decisions.ts'
-import { contentOf } from '#shared/text/digest.ts'
+import { comparableContent } from '#shared/text/digest.ts'
 import { dismissNote, readNotes, writeNotes } from '#shared/text/draftNotes.ts'
 import { BODY, FRONT, SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { digestRequestFrame, MESSAGE } from '#shared/wire/messages.ts'
@@ -100,7 +100,7 @@ test('[W20] readers get the present text, and no word that was gone when they as
       const writer = await author(turn)
       await saved(writer.client)
       writer.client.close()
-      present = contentOf(doc)
+      present = comparableContent(doc)
       for (const word of wordsIn(present)) shown.add(word)
     }
     expect(hasDigest(watcher.client.doc, await digestFor(watcher))).toBe(true)
@@ -108,7 +108,7 @@ test('[W20] readers get the present text, and no word that was gone when they as
     const late = [await open(local, plan, reader), await open(local, plan, reader, null, absent.client.doc)]
     for (const { frames } of late) expect(new Set(wordsIn(frames))).toEqual(new Set(wordsIn(present)))
     for (const { client } of [watcher, ...late]) {
-      expect([contentOf(client.doc), client.refused]).toEqual([present, []])
+      expect([comparableContent(client.doc), client.refused]).toEqual([present, []])
       client.close()
     }
   })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { Replica } from '../../../server/relay/replica/replica.ts'
+import { WorkerReplica } from '../../../server/relay/replica/replica.ts'
 import { ReplicaCache } from '../../../server/relay/replica/replicaCache.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { BODY } from '#shared/text/schema.ts'
@@ -26,7 +26,8 @@ function writer(letters: number) {
   }
 }
 
-const replicaOf = (letters: number) => new Replica(PlanId.parse('p'.repeat(22)), [writer(letters).first])
+const replicaOf = (letters: number) =>
+  new WorkerReplica(PlanId.parse('p'.repeat(22)), [writer(letters).first])
 const takeAll = (cache: ReplicaCache): boolean[] => [0, 1, 2].map((id) => cache.take(id) !== undefined)
 
 test.each([

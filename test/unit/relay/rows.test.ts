@@ -4,7 +4,7 @@ import * as Y from 'yjs'
 import { fullSyncFrames } from '../../../server/relay/sync/fullSync.ts'
 import { groupIntoRows, broadcastUpdates } from '../../../server/relay/batch/rows.ts'
 import type { AcceptedFrame } from '../../../server/relay/batch/validateFrame.ts'
-import { docOf } from '../../../server/store/text/apply.ts'
+import { docOfLog } from '../../../server/store/text/apply.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { MESSAGE, SYNC } from '#shared/wire/messages.ts'
@@ -51,7 +51,7 @@ test('[P7][W2] an insert into content that the previous frame deleted is stored 
   const rows = groupIntoRows(frames, false)
   const updates = rows.map(({ update }) => update)
   expect(
-    docOf(PLAN, [...log, ...updates])
+    docOfLog(PLAN, [...log, ...updates])
       .getXmlFragment(BODY)
       .toJSON(),
   ).toBe('<paragraph>丙丁</paragraph>')
@@ -78,7 +78,7 @@ test('[P7] initial sync merges small updates safely', () => {
 test('[W4] updates under two client ids stay separate rows, because merging would reorder them', () => {
   const log = [start()]
   const docs = [5, 6].map((client) => {
-    const doc = docOf(PLAN, log)
+    const doc = docOfLog(PLAN, log)
     doc.clientID = client
     return doc
   })

@@ -5,7 +5,7 @@ import type { FieldPlacement } from '#shared/plan/blocks/block.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { asTyped, isAnnexBlock } from '#shared/reading/render/annex.ts'
-import { partsOf } from '#shared/reading/render/parts.ts'
+import { noticePartsByIndex } from '#shared/reading/render/parts.ts'
 import { annexedRanges, entriesByBlock } from '#shared/reading/render/printedFields.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { FRONT } from '#shared/text/roots.ts'
@@ -231,7 +231,7 @@ describe('the annex comes after a plan’s own attachments', () => {
   ])('%j', (end, printed) => {
     const doc = docOfFile(`工作计划\n新建小家3个。\n${end}`)
     expect(linesOf(doc).slice(2, -3).join('\n')).toBe(printed)
-    const parts = partsOf(renderPlan(doc, 'annex').document.blocks)
+    const parts = noticePartsByIndex(renderPlan(doc, 'annex').document.blocks)
     expect([parts.get(2), parts.get(3)]).toEqual(['numberedNote', 'noteItem'])
   })
 

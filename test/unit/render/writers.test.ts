@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { writeJson } from '#shared/documents/export/json.ts'
 import { writeMarkdown } from '#shared/documents/export/markdown.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
-import { contentOf } from '#shared/text/digest.ts'
+import { comparableContent } from '#shared/text/digest.ts'
 import { FRONT } from '#shared/text/schema.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
 import {
@@ -97,7 +97,7 @@ describe('JSON', () => {
     ['an empty plan', docOfNodes([])],
   ])('%s imports again with the same stored content', (_name, doc) => {
     doc.getMap(FRONT).set('organisation', '青禾教育集团工会')
-    expect(contentOf(docOfFile(writeJson(doc).text))).toBe(contentOf(doc))
+    expect(comparableContent(docOfFile(writeJson(doc).text))).toBe(comparableContent(doc))
   })
 
   test('accepts a file saved again with a BOM, indentation and CRLF', () => {

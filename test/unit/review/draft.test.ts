@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { CurrentText } from '#shared/documents/review/currentText.ts'
 import { hasChanges } from '#shared/documents/review/draft.ts'
-import { withText } from '#shared/text/merge/applying/withText.ts'
+import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 import { redlineMarks } from '#shared/documents/review/redlineMarks.ts'
 import { suggestedText } from '#shared/record/threads.ts'
 import type { Patch } from '#shared/text/merge/merging/conflict.ts'
@@ -32,7 +32,8 @@ const SOURCE = `# 工会工作计划
 1、举办比赛
 2、慰问劳模`
 
-const paragraph = (text: string): Node => withText(createNode('paragraph', { id: `new${text.length}` }), text)
+const paragraph = (text: string): Node =>
+  nodeWithText(createNode('paragraph', { id: `new${text.length}` }), text)
 const BOLD = '{"bold":{}}'
 const IMAGE = createNode('image', { id: 'photo', file: 'a'.repeat(64), width: 4, height: 3 })
 
@@ -66,7 +67,7 @@ test('each changed clause and cell is a suggestion of its own, and any one can b
 test('a split paragraph is one suggestion, and keeps the format of its words', () => {
   const { plan, change, changes } = setUp()
   const tree = readTree(plan.doc)
-  change('书屋', (node) => [withText(node, '办好职工书屋。'), paragraph('方便大家借阅。')])
+  change('书屋', (node) => [nodeWithText(node, '办好职工书屋。'), paragraph('方便大家借阅。')])
   const runs = [{ text: '办好职工书屋。方便大家借阅。', marks: BOLD }]
   const body = tree.body.map((node) => (ownText(node).includes('书屋') ? { ...node, runs } : node))
   writeTree(plan.doc, { ...tree, body })

@@ -4,7 +4,7 @@ import { suggestedText } from '#shared/record/threads.ts'
 import { applySuggestion } from '#shared/writing/merge/accept.ts'
 import { createNode, type Node, ownText } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
-import { withText } from '#shared/text/merge/applying/withText.ts'
+import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import type * as Y from 'yjs'
 import { planDoc } from '../../fixtures/review/plan.ts'
@@ -53,12 +53,12 @@ type Edit = (body: readonly Node[]) => readonly Node[]
 const indexOf = (body: readonly Node[], words: string): number =>
   body.findLastIndex((node) => ownText(node).includes(words))
 const block = (type: string, text: string, attrs = {}): Node =>
-  withText(createNode(type, { id: `new${text.codePointAt(2)}`, ...attrs }), text)
+  nodeWithText(createNode(type, { id: `new${text.codePointAt(2)}`, ...attrs }), text)
 const reword =
   (from: string, to: string): Edit =>
   (body) =>
     body.map((node, index) =>
-      index === indexOf(body, from) ? withText(node, ownText(node).replace(from, to)) : node,
+      index === indexOf(body, from) ? nodeWithText(node, ownText(node).replace(from, to)) : node,
     )
 const add =
   (above: string, ...nodes: Node[]): Edit =>

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { Compactor } from '../../../server/store/compaction/compactor.ts'
+import { LogCompactor } from '../../../server/store/compaction/compactor.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
@@ -11,7 +11,7 @@ test('[P7][W10] an unreadable log is reported, not retried at once, and does not
   const [broken, intact] = [await chair.plan(SCHOOL_YEAR), await chair.plan(SCHOOL_YEAR)]
   app.db.run('UPDATE log SET body = ? WHERE plan = ?', Uint8Array.of(1, 200, 200), broken)
   const faults: Error[] = []
-  const compactor = new Compactor(app.store, (cause) => faults.push(cause as Error))
+  const compactor = new LogCompactor(app.store, (cause) => faults.push(cause as Error))
   const compacted = (plan: PlanId): number =>
     Number(app.db.sqlite.prepare('SELECT count(*) AS n FROM snapshots WHERE plan = ?').get(plan)?.['n'])
   compactor.materialize(broken)

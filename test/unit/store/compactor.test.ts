@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { Compactor } from '../../../server/store/compaction/compactor.ts'
+import { LogCompactor } from '../../../server/store/compaction/compactor.ts'
 import { holdJob } from '../../harness/heldJobs.ts'
 import { TestApp } from '../../harness/testApp.ts'
 
@@ -7,7 +7,7 @@ test('[W10] requests during a compaction cause exactly one more, for the updates
   const app = new TestApp()
   const { plan } = await app.committee()
   const onFault = vi.fn<(cause: unknown) => void>()
-  const compactor = new Compactor(app.store, onFault)
+  const compactor = new LogCompactor(app.store, onFault)
   const compact = vi.spyOn(app.store.texts, 'compact')
   const job = holdJob('snapshot')
   compactor.compact(plan)

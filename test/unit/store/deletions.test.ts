@@ -4,7 +4,7 @@ import { materializeVersions } from '../../../server/store/history/materialize.t
 import { DAY_MS, HOUR_MS } from '#shared/plan/calendar/durations.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { BODY } from '#shared/text/schema.ts'
-import { Deletion, type DeletionQuery, Version } from '#shared/wire/history.ts'
+import { Deletion, type DeletionQuery, SavedVersion } from '#shared/wire/history.ts'
 import { restorePassages } from '#shared/writing/merge/restorePassages.ts'
 import { paragraphOf } from '../../harness/rawClient.ts'
 import { newId, TestApp, type Visitor } from '../../harness/testApp.ts'
@@ -38,7 +38,7 @@ async function setUp() {
   const restore = async (query: string): Promise<void> => {
     const [{ seq, passages } = expect.unreachable()] = await list({ query })
     const earlier = new Y.Doc()
-    const { state } = (await chair.send('GET', `/plans/${plan}/versions/${seq}`)).as(Version)
+    const { state } = (await chair.send('GET', `/plans/${plan}/versions/${seq}`)).as(SavedVersion)
     Y.applyUpdate(earlier, Buffer.from(state, 'base64'))
     await edit(chair, () => doc.transact(() => restorePassages(doc, earlier, passages)))
   }

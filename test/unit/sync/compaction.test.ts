@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { readText } from '../../../client/sync/holdings/storedText.ts'
+import { readStoredDocs } from '../../../client/sync/holdings/storedText.ts'
 import type { PlanSession } from '../../../client/sync/planSession.ts'
 import { openPlanDatabase, settledRow } from '../../../client/sync/storage/rows.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
@@ -21,7 +21,7 @@ const textOn = ({ store }: TestApp, plan: PlanId): Promise<string> =>
   store.texts.read(plan, undefined, (doc) => textOf({ doc }))
 
 async function storedOn({ me }: SyncDevice, plan: PlanId): Promise<string> {
-  const { rows } = await readText(me.user.id, plan)
+  const { rows } = await readStoredDocs(me.user.id, plan)
   return Buffer.concat(rows.map((row) => row.update)).toString()
 }
 
@@ -46,7 +46,7 @@ async function setUp() {
 /** Stores the history of a long paste and its deletion as earlier releases did, in one uncollected row. */
 async function storeAsReleased({ me }: SyncDevice, plan: PlanId, history: Uint8Array[]): Promise<void> {
   const db = openPlanDatabase(me.user.id, plan)
-  const { rows } = await readText(me.user.id, plan)
+  const { rows } = await readStoredDocs(me.user.id, plan)
   const settled = rows.filter((row) => !row.pending)
   await db.run('readwrite', 'rows', async (tx) => {
     for (const { key } of settled) tx.objectStore('rows').delete(key)

@@ -4,7 +4,7 @@ import * as Y from 'yjs'
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import { BlockId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import type { OpenedPlan, Owner, PlanSession } from '../../../client/sync/planSession.ts'
+import type { OpenedPlan, CopyOwner, PlanSession } from '../../../client/sync/planSession.ts'
 
 // Loading these later would take real time, which fake timers do not wait for.
 await import('../../../client/sync/merge/engine.ts')
@@ -18,8 +18,8 @@ export function freshDevice(): void {
 }
 
 export const PLAN = PlanId.parse('plan-aaaaaaaaaaaaaaaaa')
-export const ming: Owner = { user: { id: UserId.parse('ming-aaaaaaaaaaaaaaaaa') } }
-export const hong: Owner = { user: { id: UserId.parse('hong-aaaaaaaaaaaaaaaaa') } }
+export const ming: CopyOwner = { user: { id: UserId.parse('ming-aaaaaaaaaaaaaaaaa') } }
+export const hong: CopyOwner = { user: { id: UserId.parse('hong-aaaaaaaaaaaaaaaaa') } }
 
 const NO_FRONT: Front = { title: null, organisation: null, period: null, kind: null, numbering: [] }
 

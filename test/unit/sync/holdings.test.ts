@@ -6,7 +6,7 @@ import { exportHolding, forgetPlan, unsentWork } from '../../../client/sync/hold
 import { forgetSignedOut } from '../../../client/sync/holdings/forgetSignedOut.ts'
 import { readStored } from '../../../client/sync/holdings/storedText.ts'
 import { unsentWords } from '../../../client/sync/holdings/unsentWords.ts'
-import { kindsIn, type Work } from '../../../client/sync/holdings/work.ts'
+import { kindsIn, type UnsentCounts } from '../../../client/sync/holdings/work.ts'
 import { PrivateCopyStore } from '../../../client/sync/record/privateCopyStore.ts'
 import { keepLost } from '../../../client/sync/record/lostStore.ts'
 import { RecordStore } from '../../../client/sync/record/recordStore.ts'
@@ -44,7 +44,7 @@ const saveRow = (user: UserId, update: Uint8Array, pending: boolean): Promise<vo
     tx.objectStore('rows').put({ key: newId(), update, pending, places: [] })
   })
 
-const WORK: Record<keyof Work, (user: UserId) => Promise<unknown>> = {
+const WORK: Record<keyof UnsentCounts, (user: UserId) => Promise<unknown>> = {
   newPlan: (user) => saveCreation(user, { plan: PLAN, first: state, title, createdAt: 0, refused: null }),
   edits: (user) => saveRow(user, edit, true),
   uploads: (user) => fileCache(user).enqueue(PLAN, [FileHash.parse('a'.repeat(64))]),

@@ -1,7 +1,7 @@
 import { IDBObjectStore, IDBTransaction } from 'fake-indexeddb'
 import * as Y from 'yjs'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { deleteDatabase, resultOf } from '../../../client/sync/storage/idb.ts'
+import { deleteDatabase, requestResult } from '../../../client/sync/storage/idb.ts'
 import { LocalStore } from '../../../client/sync/storage/localStore.ts'
 import { openPlanDatabase, type UpdateRow } from '../../../client/sync/storage/rows.ts'
 import { setAside } from '../../../client/sync/storage/setAside.ts'
@@ -65,7 +65,7 @@ test('a transaction whose function throws writes nothing', async () => {
   append(...typing(2))
   await store.whenStored()
   const failing = store.db.run('readwrite', 'rows', async (tx) => {
-    await resultOf(tx.objectStore('rows').clear())
+    await requestResult(tx.objectStore('rows').clear())
     throw new Error('halfway')
   })
   await expect(failing).rejects.toThrow('halfway')

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { LocalCopy } from '../../../client/sync/storage/localCopy.ts'
-import { settledRow, updatesOf } from '../../../client/sync/storage/rows.ts'
+import { settledRow, updatesOfRows } from '../../../client/sync/storage/rows.ts'
 import { setAsideInMemory } from '../../../client/sync/storage/setAside.ts'
 import { docOf } from '../../../client/sync/yjs/updates.ts'
 
@@ -21,5 +21,5 @@ test.each([
   copy.add(settledRow(Y.encodeStateAsUpdate(relay, Y.encodeStateVector(doc))))
 
   const { next } = setAsideInMemory({ copy, doc }, 'plan-frozen')
-  expect(updatesOf(next.rows()).map((state) => docOf(state).getText().toJSON())).toEqual(kept)
+  expect(updatesOfRows(next.rows()).map((state) => docOf(state).getText().toJSON())).toEqual(kept)
 })

@@ -1,17 +1,19 @@
 import { describe, expect, test } from 'vitest'
-import { matchRowsWithEvidence, type Row } from '#shared/reading/reader/matchRows.ts'
+import { matchRowsWithEvidence, type MatchableRow } from '#shared/reading/reader/matchRows.ts'
 
 const EMPTY = { title: '', target: '', time: '', frequency: '', owners: '', budget: '' }
 
-const inBlock = (block: string, title: string, cells: Row['cells'] = {}): Row => ({
+const inBlock = (block: string, title: string, cells: MatchableRow['cells'] = {}): MatchableRow => ({
   block,
   kind: cells.target ? 'goal' : 'monthlyItem',
   cells: { ...EMPTY, title, ...cells },
 })
-const inSheet = (title: string, cells: Row['cells'] = {}): Row => ({ cells: { title, ...cells } })
+const inSheet = (title: string, cells: MatchableRow['cells'] = {}): MatchableRow => ({
+  cells: { title, ...cells },
+})
 
 /** For each row of `after`, its position in `before` and the evidence. */
-function origins(before: readonly Row[], after: readonly Row[]): string[] {
+function origins(before: readonly MatchableRow[], after: readonly MatchableRow[]): string[] {
   const matches = matchRowsWithEvidence(before, after)
   return after.map((row) => {
     const match = matches.get(row)
@@ -19,12 +21,15 @@ function origins(before: readonly Row[], after: readonly Row[]): string[] {
   })
 }
 
-const at = (start: number, end: number, row: Row): Row => ({ ...row, words: { start, end } })
+const at = (start: number, end: number, row: MatchableRow): MatchableRow => ({
+  ...row,
+  words: { start, end },
+})
 
 /** How often the matcher looks at the cells of so many namesakes. */
 const readsFor = (count: number): number => {
   let reads = 0
-  const rows = (): Row[] =>
+  const rows = (): MatchableRow[] =>
     Array.from({ length: count }, (_, at) => ({
       block: `b${at}`,
       get cells() {
@@ -43,7 +48,7 @@ describe('two readings', () => {
   ]
   const outing = inBlock('a', '春游', { time: '4月', owners: '王芳' })
 
-  test.each<[string, Row[], Row[], string[]]>([
+  test.each<[string, MatchableRow[], MatchableRow[], string[]]>([
     [
       'rows that were reworded and changed places are known by likeness',
       [training, members],
@@ -117,7 +122,7 @@ describe('rows from a spreadsheet', () => {
     inBlock('c', '安全检查', { time: '9月', owners: '李明', budget: '300元' }),
   ]
 
-  test.each<[string, Row[], string[]]>([
+  test.each<[string, MatchableRow[], string[]]>([
     ['a title is known in any case and spacing', [inSheet('summer  fair ', { budget: '80' })], ['1 title']],
     [
       'namesakes are told apart by month before other cells',

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { docOf } from '../../../server/store/text/apply.ts'
+import { docOfLog } from '../../../server/store/text/apply.ts'
 import { PlanId } from '#shared/plan/ids.ts'
-import { COMPARED, contentOf, digestOf } from '#shared/text/digest.ts'
+import { COMPARED, comparableContent, docDigest } from '#shared/text/digest.ts'
 import { BODY, FRONT } from '#shared/text/schema.ts'
 
 const hash = (text: string): string => createHash('sha256').update(text).digest('hex')
@@ -38,8 +38,8 @@ test('[W17] equal text has an equal digest, however it was written and stored', 
   const [whole, typed] = [docWith(paragraph('指导思想')), docWith(paragraph(''))]
   for (const char of '指导的思想') firstText(typed).insert(firstText(typed).length, char)
   firstText(typed).delete(2, 1)
-  expect(contentOf(typed)).toBe(contentOf(whole))
-  expect(contentOf(copyOf(typed))).toBe(contentOf(whole))
+  expect(comparableContent(typed)).toBe(comparableContent(whole))
+  expect(comparableContent(copyOf(typed))).toBe(comparableContent(whole))
 })
 
 test('[W17] any change to text, marks, attributes, blocks or front matter changes the content', () => {
@@ -56,9 +56,9 @@ test('[W17] any change to text, marks, attributes, blocks or front matter change
   const contents = changes.map((change) => {
     const doc = copyOf(base)
     change(doc)
-    return contentOf(doc)
+    return comparableContent(doc)
   })
-  expect(new Set([contentOf(base), ...contents]).size).toBe(changes.length + 1)
+  expect(new Set([comparableContent(base), ...contents]).size).toBe(changes.length + 1)
 })
 
 test('[W17] different texts with equal state vectors are distinguished', () => {
@@ -67,7 +67,7 @@ test('[W17] different texts with equal state vectors are distinguished', () => {
   one.getXmlFragment(BODY).insert(0, [paragraph('甲')])
   other.getXmlFragment(BODY).insert(0, [paragraph('乙')])
   expect(Y.encodeStateVector(one)).toEqual(Y.encodeStateVector(other))
-  expect(contentOf(one)).not.toBe(contentOf(other))
+  expect(comparableContent(one)).not.toBe(comparableContent(other))
 })
 
 test('[W17] adjacent equal marks give the same content, with or without formatting cleanup', () => {
@@ -80,10 +80,10 @@ test('[W17] adjacent equal marks give the same content, with or without formatti
   for (const doc of [one, other]) doc.on('update', (update: Uint8Array) => log.push(update))
   firstText(one).format(0, 2, { bold: true })
   firstText(other).format(2, 2, { bold: true })
-  const relay = docOf(PlanId.parse('p'.repeat(22)), log)
+  const relay = docOfLog(PlanId.parse('p'.repeat(22)), log)
   Y.applyUpdate(other, Y.encodeStateAsUpdate(one))
-  expect(contentOf(relay)).toBe(contentOf(other))
-  expect(contentOf(relay)).toContain('甲乙丙丁')
+  expect(comparableContent(relay)).toBe(comparableContent(other))
+  expect(comparableContent(relay)).toContain('甲乙丙丁')
 })
 
 test('[W17] attribute order does not matter', () => {
@@ -93,7 +93,7 @@ test('[W17] attribute order does not matter', () => {
     [b, ['kind', 'title']],
   ] as const)
     for (const key of keys) doc.getMap(FRONT).set(key, key)
-  expect(contentOf(a)).toBe(contentOf(b))
+  expect(comparableContent(a)).toBe(comparableContent(b))
 })
 
 test('[P7] values that no editor writes are digested without throwing', () => {
@@ -101,7 +101,7 @@ test('[P7] values that no editor writes are digested without throwing', () => {
   doc.getMap(FRONT).set('big', 2n ** 60n)
   doc.getMap(FRONT).set('bytes', Uint8Array.of(1))
   doc.getMap(FRONT).set('none', undefined)
-  expect(digestOf(doc, hash)).toBe(digestOf(copyOf(doc), hash))
+  expect(docDigest(doc, hash)).toBe(docDigest(copyOf(doc), hash))
 })
 
 test('[P7] the digested content stays bounded for huge values and many marks', () => {
@@ -111,18 +111,18 @@ test('[P7] the digested content stays bounded for huge values and many marks', (
     'list',
     Array.from({ length: COMPARED }, () => null),
   )
-  expect(contentOf(large).length).toBeLessThanOrEqual(COMPARED)
+  expect(comparableContent(large).length).toBeLessThanOrEqual(COMPARED)
   const marked = docWith(paragraph('长'.repeat(2_000)))
   const text = firstText(marked)
   text.format(0, 2_000, Object.fromEntries(Array.from({ length: 200 }, (_, mark) => [`mark${mark}`, true])))
   for (let at = 0; at < 2_000; at += 2) text.format(at, 1, { bold: true })
-  expect(contentOf(marked).length).toBeLessThan(100_000)
-  expect(contentOf(copyOf(marked))).toBe(contentOf(marked))
+  expect(comparableContent(marked).length).toBeLessThan(100_000)
+  expect(comparableContent(copyOf(marked))).toBe(comparableContent(marked))
 })
 
 test('[W17] marks with different ends give different content', () => {
   const [one, other] = [docWith(paragraph('甲乙丙')), docWith(paragraph('甲乙丙'))]
   firstText(one).format(0, 2, { bold: true })
   firstText(other).format(0, 3, { bold: true })
-  expect(contentOf(one)).not.toBe(contentOf(other))
+  expect(comparableContent(one)).not.toBe(comparableContent(other))
 })

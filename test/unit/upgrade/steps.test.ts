@@ -5,7 +5,7 @@
 import { globSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { expect, test } from 'vitest'
-import type { Step } from '#shared/upgrade/step.ts'
+import type { UpgradeStep } from '#shared/upgrade/step.ts'
 import { source } from '../../harness/programs.ts'
 
 type Samples = { samples: () => Iterable<unknown> | Promise<Iterable<unknown>> }
@@ -13,7 +13,9 @@ type Samples = { samples: () => Iterable<unknown> | Promise<Iterable<unknown>> }
 const KINDS = globSync('**/steps.ts', { cwd: source('shared/upgrade') }).map(dirname)
 
 test.each(KINDS)('[O5] each step of shared/upgrade/%s converts data that a release wrote', async (kind) => {
-  const exported: Record<string, Step<unknown>[]> = await import(source(`shared/upgrade/${kind}/steps.ts`))
+  const exported: Record<string, UpgradeStep<unknown>[]> = await import(
+    source(`shared/upgrade/${kind}/steps.ts`)
+  )
   const { samples }: Samples = await import(source(`test/harness/upgrade/samples/${kind}.ts`))
   const lists = Object.entries(exported).filter(([name]) => name.endsWith('_UPGRADES'))
   expect(lists).toHaveLength(1)

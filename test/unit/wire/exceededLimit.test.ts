@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { describeLimit, limitWords } from '../../../client/i18n/limits.ts'
 import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
-import { Refusal } from '#shared/plan/validation/refusals.ts'
+import { RefusalBody } from '#shared/plan/validation/refusals.ts'
 import { ANCHOR, newId, TestApp } from '../../harness/testApp.ts'
 
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
@@ -20,9 +20,9 @@ test('a field over its limit is still malformed, and is named with the limit', a
   ] as const
   for (const [path, body, field, max, unit] of cases) {
     const answer = await chair.send('POST', path, body)
-    expect([answer.said, answer.as(Refusal).limit]).toEqual(['400 malformed', { field, max, unit }])
+    expect([answer.said, answer.as(RefusalBody).limit]).toEqual(['400 malformed', { field, max, unit }])
   }
-  expect((await chair.send('POST', '/search', { query: 3 })).as(Refusal).limit).toBeUndefined()
+  expect((await chair.send('POST', '/search', { query: 3 })).as(RefusalBody).limit).toBeUndefined()
 })
 
 test('the message names the field in each language', () => {

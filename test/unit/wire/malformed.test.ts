@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest'
 import { z } from 'zod'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { Refusal } from '#shared/plan/validation/refusals.ts'
+import { RefusalBody } from '#shared/plan/validation/refusals.ts'
 import { firstFault } from '#shared/wire/firstFault.ts'
 import { ROUTE_TABLE } from '#shared/wire/routeTable.ts'
 import { ANCHOR, type Answer, newId, TestApp, type Visitor } from '../../harness/testApp.ts'
@@ -14,7 +14,7 @@ beforeEach(async () => {
 })
 
 const explained = (answer: Answer): string => {
-  const { invalid } = answer.as(Refusal)
+  const { invalid } = answer.as(RefusalBody)
   return `${answer.said}, ${invalid?.in} ${invalid?.field}: ${invalid?.reason}`
 }
 const post = async (path: string, body: unknown): Promise<string> =>
@@ -104,7 +104,7 @@ test('an answer is short, and repeats no value, long key or deep path', async ()
   ]
   for (const body of bodies) {
     const answer = await chair.send('POST', `/plans/${plan}/events`, body)
-    expect(answer.as(Refusal).invalid?.field).toBeTruthy()
+    expect(answer.as(RefusalBody).invalid?.field).toBeTruthy()
     expect(JSON.stringify(answer.body)).not.toContain(secret)
     expect(JSON.stringify(answer.body).length).toBeLessThan(2_000)
   }

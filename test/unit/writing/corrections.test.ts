@@ -3,7 +3,7 @@ import { contradictionsOf } from '#shared/reading/proofreading/contradictions/co
 import { checkReport } from '#shared/questions/report.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { applyToText } from '#shared/writing/change/change.ts'
-import type { Changes } from '#shared/writing/fields/rewrite.ts'
+import type { ChangedWords } from '#shared/writing/fields/rewrite.ts'
 import { writeRequests } from '#shared/writing/requests/request.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText } from '#shared/writing/write.ts'
@@ -13,10 +13,10 @@ import { entryWith, linesIn, planOf, rowsIn, tableOf, written } from '../../harn
 const JULY = 'Schedule\nJuly\n- '
 const MEASURES = '一、主要措施\n'
 
-const set = (text: ReadText, words: string, changes: Changes): ReadText =>
+const set = (text: ReadText, words: string, changes: ChangedWords): ReadText =>
   written(text, { type: 'set', entry: entryWith(text, words, 'monthlyItem'), changes })
 
-test.each<[string, Changes, string]>([
+test.each<[string, ChangedWords, string]>([
   ['Book sale (Bristol)', { owners: 'Jo' }, 'Book sale (Bristol) (Owner: Jo)'],
   ['Book sale (Bristol)', { owners: '' }, 'Book sale (Bristol) (Owner: —)'],
   ['Book sale (Bath and Wells)', { owners: 'Jo' }, 'Book sale (Bath and Wells) (Owner: Jo)'],

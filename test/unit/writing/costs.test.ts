@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Sum } from '#shared/plan/plan.ts'
 import { undecidedSums } from '#shared/reading/table/table.ts'
-import type { Changes } from '#shared/writing/fields/rewrite.ts'
+import type { ChangedWords } from '#shared/writing/fields/rewrite.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { isInRunningText, previewEdits, write } from '#shared/writing/write.ts'
@@ -14,8 +14,8 @@ import { costWith, entryWith, linesIn, planOf, rowsIn, tableOf, written } from '
 const bodyOf = (text: ReadText): string => linesIn(text).slice(1).join('/')
 const costsOf = ({ plan }: ReadText): string[] =>
   (plan.costs ?? []).map(({ title, amount }) => `${title} ${amount.value}`)
-const add = (changes: Changes): Operation => ({ type: 'add', id: testId(), kind: 'cost', changes })
-const set = (text: ReadText, title: string, changes: Changes): Operation => ({
+const add = (changes: ChangedWords): Operation => ({ type: 'add', id: testId(), kind: 'cost', changes })
+const set = (text: ReadText, title: string, changes: ChangedWords): Operation => ({
   type: 'set',
   entry: costWith(text, title),
   changes,
@@ -114,7 +114,7 @@ describe.each(Object.entries(LAYOUTS))('costs in %s', (name, [source, edited, ad
   })
 })
 
-test.each<[Changes, string]>([
+test.each<[ChangedWords, string]>([
   [{ budget: '若干' }, 'needsAmount'],
   [{ budget: '' }, 'needsAmount'],
   [{ budget: '每人50元' }, 'needsAmount'],

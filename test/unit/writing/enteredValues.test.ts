@@ -6,7 +6,7 @@ import { canonical } from '#shared/record/journal.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { runsText, walk } from '#shared/reading/render/walk.ts'
 import { FRONT } from '#shared/text/roots.ts'
-import type { Changes } from '#shared/writing/fields/rewrite.ts'
+import type { ChangedWords } from '#shared/writing/fields/rewrite.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { importDoc } from '../../harness/exporting.ts'
 import { linesIn, planOf, rowsIn, written } from '../../harness/operations.ts'
@@ -15,7 +15,7 @@ import { versionOf } from '../../harness/progress.ts'
 const withGoal = (line: string): ReadText =>
   planOf(/\p{Script=Han}/u.test(line) ? `## 一、工作目标\n1、${line}` : `## Goals\n1. ${line}`)
 
-function enter(text: ReadText, changes: Changes): ReadText {
+function enter(text: ReadText, changes: ChangedWords): ReadText {
   const [entry] = rowsIn(text)
   if (entry === undefined) throw new Error('the plan has no row')
   return written(text, { type: 'set', entry, changes })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
-import type { Changes } from '#shared/writing/fields/rewrite.ts'
+import type { ChangedWords } from '#shared/writing/fields/rewrite.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
 import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
@@ -184,7 +184,7 @@ describe('a new title', () => {
   })
 })
 
-test.each<[string, Changes, string]>([
+test.each<[string, ChangedWords, string]>([
   [
     'We will elect officers at the May 16 meeting.',
     { due: 'May 23' },

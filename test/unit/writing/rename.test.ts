@@ -5,7 +5,7 @@ import { totalBudget } from '#shared/reading/budget/total.ts'
 import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { entryIn } from '#shared/writing/fields/entry.ts'
-import { type Changes, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
+import { type ChangedWords, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
 import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
@@ -19,7 +19,7 @@ function proseOf(lines: string): ReadText {
   return readText({ front: { ...front, fields: 'annex' }, blocks })
 }
 
-const set = (text: ReadText, words: string, changes: Changes, kind?: EntryKind): ReadText =>
+const set = (text: ReadText, words: string, changes: ChangedWords, kind?: EntryKind): ReadText =>
   written(text, { type: 'set', entry: entryWith(text, words, kind), changes })
 const rowsOf = (text: ReadText): string[] =>
   rowsIn(text).map(({ cells }) => Object.values(cells).filter(Boolean).join('|'))
@@ -130,7 +130,7 @@ test('a formula that replaces a sum which the sentence repeats is written as its
   expect(linesIn(set(text, '春游', { budget: '=160*80' })).at(-1)).toContain('共12800元（160元×80）')
 })
 
-test.each<[string, Changes[], string]>([
+test.each<[string, ChangedWords[], string]>([
   ['运动会，花费9500元', [{ what: '运动会' }, { budget: '9000元' }], '3月|运动会|9000元'],
   ['运动会（经费：9500元）', [{ budget: '9000元' }], '3月|运动会（经费：9000元）|9000元'],
   ['运动会（预算9500元）', [{ budget: '' }], '3月|运动会（预算9500元）（经费：—）|'],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Changes } from '#shared/writing/fields/rewrite.ts'
+import type { ChangedWords } from '#shared/writing/fields/rewrite.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { previewRowMove, readText } from '#shared/writing/write.ts'
 import { testId } from '../../harness/ids.ts'
@@ -19,9 +19,9 @@ const rowsOf = (text: ReadText): string[] =>
   linesIn(text)
     .slice(1)
     .map((row) => row.replaceAll('\n', '¶'))
-const set = (text: ReadText, words: string, changes: Changes): ReadText =>
+const set = (text: ReadText, words: string, changes: ChangedWords): ReadText =>
   written(text, { type: 'set', entry: entryWith(text, words), changes })
-const add = (text: ReadText, months: number[], changes: Changes = {}): ReadText =>
+const add = (text: ReadText, months: number[], changes: ChangedWords = {}): ReadText =>
   written(text, {
     type: 'add',
     id: testId(),
@@ -136,7 +136,7 @@ describe('a table with a row for each task', () => {
   const HEADER = '月份|工作内容|负责人|经费（万元）'
   const ROWS = ['3月|组织春游|王芳|0.3', '4月|职工体检||', '5月|读书活动|待定|0.1']
 
-  test.each<[number[], Changes, number, string]>([
+  test.each<[number[], ChangedWords, number, string]>([
     [[4], { owners: '李红', budget: '500元' }, 2, '4月|举办棋赛|李红|0.05'],
     [[1], {}, 0, '1月|举办棋赛||'],
     [[], { due: '3月8日' }, 1, '3月8日|举办棋赛||'],
@@ -173,7 +173,7 @@ describe('a value that the sentence and its row both state', () => {
     'February|Pensions briefing|Owen|£55',
   )
 
-  test.each<[string, Changes, number, string]>([
+  test.each<[string, ChangedWords, number, string]>([
     ['AGM', { budget: '£240' }, 1, 'February|Branch AGM on 24 February, with £240 for sandwiches|Owen|£240'],
     ['survey', { due: '5 February' }, 2, 'February|Pay survey, closing on 5 February|Denise|£90'],
     ['survey', { due: '5 January' }, 0, 'January|Pay survey, closing on 5 January|Denise|£90'],

@@ -5,7 +5,7 @@ import { amendmentWords } from '../messages/amendment.ts'
 import { correctionWords } from '../messages/correction.ts'
 import { stageWords } from '../../stage/messages.ts'
 import { useMessages } from '../../../i18n/messages.ts'
-import type { Owner, PlanSession, SetAsideWork } from '../../../sync/planSession.ts'
+import type { CopyOwner, PlanSession, SetAsideWork } from '../../../sync/planSession.ts'
 import { ErrorNote } from '../../../ui/ErrorNote.tsx'
 import { useMe } from '../../../ui/useMe.ts'
 import { Button } from '../../../ui/Button.tsx'
@@ -15,7 +15,7 @@ import { navigate } from '../../../lib/router.ts'
 import type { PlanProps } from '../steps.ts'
 
 /** Opens the amendment in progress or a new one, taking `work` along. */
-async function amend(me: Owner, session: PlanSession, work: readonly SetAsideWork[] = []): Promise<void> {
+async function amend(me: CopyOwner, session: PlanSession, work: readonly SetAsideWork[] = []): Promise<void> {
   const { plan } = await call(adoptionApi.amend, {
     params: { plan: session.plan },
     from: me.user.id,

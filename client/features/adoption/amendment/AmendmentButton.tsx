@@ -7,7 +7,7 @@ import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { FormDialog } from '../../../ui/Dialog.tsx'
 import { PageLink } from '../../../ui/PageLink.tsx'
-import { Redline } from './Redline.tsx'
+import { AmendmentRedline } from './AmendmentRedline.tsx'
 
 const DEBOUNCE_MS = 500
 
@@ -27,7 +27,7 @@ function LiveRedline({ original, doc }: Props) {
       doc.off('update', schedule)
     }
   }, [doc])
-  return <Redline original={original} amended={amended} />
+  return <AmendmentRedline original={original} amended={amended} />
 }
 
 /** On an amendment: opens what it changes, with the way to the original. */

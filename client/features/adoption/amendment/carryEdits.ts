@@ -4,14 +4,14 @@ import { mergePlans } from '#shared/writing/merge/mergePlans.ts'
 import { applyChoice } from '#shared/writing/merge/resolve.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
-import { ApiError, NetworkError } from '../../../api/errors.ts'
-import { isSettled } from '../../../sync/merge/conflicts.ts'
+import { ResponseError, NetworkError } from '../../../api/errors.ts'
+import { isChoiceSettled } from '../../../sync/merge/conflicts.ts'
 import { CHOSEN } from '../../../sync/merge/origins.ts'
 import type { SetAsideWork } from '../../../sync/planSession.ts'
 import { openPlan } from '../../../sync/session/openPlan.ts'
 import { waitUntil } from '../../../lib/waitUntil.ts'
 import { docOf } from '../../../sync/yjs/updates.ts'
-import type { Owner, PlanSession } from '../../../sync/planSession.ts'
+import type { CopyOwner, PlanSession } from '../../../sync/planSession.ts'
 
 const TIMEOUT_MS = 30_000
 
@@ -20,14 +20,14 @@ const TIMEOUT_MS = 30_000
  * The edits leave the adopted plan's store only after the amendment has them.
  */
 export async function carryEdits(
-  me: Owner,
+  me: CopyOwner,
   session: PlanSession,
   work: readonly SetAsideWork[],
   amendment: PlanId,
 ): Promise<void> {
   const edited = docOf(Y.encodeStateAsUpdate(session.doc))
   const complete = work.filter(({ edits }) =>
-    edits.map((edit) => applyChoice(edited, edit, 'ours', { force: true })).every(isSettled),
+    edits.map((edit) => applyChoice(edited, edit, 'ours', { force: true })).every(isChoiceSettled),
   )
 
   const opened = openPlan(me, amendment)
@@ -44,8 +44,8 @@ export async function carryEdits(
       const isSynced = () => facts.get().connected && facts.get().pendingPlaces === 0
       if (!(await waitUntil([facts], isSynced, TIMEOUT_MS)))
         throw new NetworkError('the amendment did not sync')
-      if (access.get()?.mayWrite !== true) throw new ApiError('plan-frozen')
-      if (opened.session.get() !== target) throw new ApiError('conflict')
+      if (access.get()?.mayWrite !== true) throw new ResponseError('plan-frozen')
+      if (opened.session.get() !== target) throw new ResponseError('conflict')
     }
     await synced()
     const { tree, conflicts } = mergePlans(readTree(session.doc), readTree(edited), readTree(doc))

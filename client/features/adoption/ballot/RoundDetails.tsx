@@ -1,8 +1,8 @@
 import { bodyOf } from '#shared/record/adoption/bodies.ts'
-import { codeOf } from '#shared/record/adoption/code.ts'
+import { checkCodeOf } from '#shared/record/adoption/code.ts'
 import { explainRule } from '#shared/record/adoption/explain.ts'
 import { correctionLines } from '#shared/record/adoption/explainCorrections.ts'
-import { resultOf, type Round, type Vote } from '#shared/record/adoption/rounds.ts'
+import { roundResult, type Round, type Vote } from '#shared/record/adoption/rounds.ts'
 import { ballotWords } from '../messages/ballot.ts'
 import { correctionWords } from '../messages/correction.ts'
 import { commonWords } from '../../../i18n/common.ts'
@@ -32,7 +32,7 @@ export function RoundDetails({ round }: { round: Round }) {
   return (
     <>
       {tally !== null || votes.size > 0 ? (
-        <Arithmetic rule={rule} result={resultOf(round)} />
+        <Arithmetic rule={rule} result={roundResult(round)} />
       ) : (
         <p>{explainRule(rule, language)}</p>
       )}
@@ -54,7 +54,7 @@ export function RoundDetails({ round }: { round: Round }) {
       {tellers.length > 0 && <p>{words.tellers(list(tellers))}</p>}
       {observers.length > 0 && <p>{words.observers(list(observers))}</p>}
       <p>
-        {words.code} <code className="plan-code">{codeOf(round.fingerprint)}</code>
+        {words.code} <code className="plan-code">{checkCodeOf(round.fingerprint)}</code>
       </p>
     </>
   )

@@ -1,13 +1,13 @@
 import type { Reopening } from '#shared/record/adoption/corrections.ts'
 import { reopeningLine } from '#shared/record/adoption/explainCorrections.ts'
 import type { Round, Rounds } from '#shared/record/adoption/rounds.ts'
-import { formatDate, formatTime } from '../../../i18n/dates.ts'
+import { formatScreenDate, formatTime } from '../../../i18n/dates.ts'
 import { browserEnglish, type Language, useLanguage } from '../../../i18n/language.ts'
 import { ballotWords } from '../messages/ballot.ts'
 import { RoundDetails } from './RoundDetails.tsx'
 
 function caption({ meeting, end }: Round, language: Language): string {
-  const when = end?.date ? formatDate(end.date, language) : end?.at && formatTime(end.at, language)
+  const when = end?.date ? formatScreenDate(end.date, language) : end?.at && formatTime(end.at, language)
   return [when, meeting, end?.reason].filter(Boolean).join(' · ')
 }
 

@@ -9,8 +9,8 @@ import { SelectField } from '../../../ui/Select.tsx'
 import { useMe } from '../../../ui/useMe.ts'
 import { useTask } from '../../../ui/useTask.ts'
 import { useFrozenCopy } from '../../export/frozenCopy.ts'
-import { Redline } from '../amendment/Redline.tsx'
-import { FrozenText } from '../FrozenText.tsx'
+import { AmendmentRedline } from '../amendment/AmendmentRedline.tsx'
+import { FrozenTextView } from '../FrozenTextView.tsx'
 import { amendmentWords } from '../messages/amendment.ts'
 import { ballotWords } from '../messages/ballot.ts'
 import { stageWords } from '../../stage/messages.ts'
@@ -80,10 +80,10 @@ export function VoteDialog({ byTelephone, ...props }: RoundDialogProps & { byTel
       {copy && round.amends && (
         <details open>
           <summary>{redline}</summary>
-          <Redline original={round.amends.plan} amended={copy.frozen} />
+          <AmendmentRedline original={round.amends.plan} amended={copy.frozen} />
         </details>
       )}
-      <FrozenText {...text} />
+      <FrozenTextView {...text} />
     </FormDialog>
   )
 }

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
 import { canClose } from '#shared/record/adoption/decide.ts'
 import type { MeetingDetails, Tally } from '#shared/record/adoption/events.ts'
-import { resultOf, type Round } from '#shared/record/adoption/rounds.ts'
+import { roundResult, type Round } from '#shared/record/adoption/rounds.ts'
 import { meetingOf } from '#shared/record/meeting.ts'
 import { ballotWords } from '../messages/ballot.ts'
 import { useMessages } from '../../../i18n/messages.ts'
@@ -42,7 +42,7 @@ export function AnnounceDialog({ isProjected, ...props }: RoundDialogProps & { i
   const note = kept.value
   const onClose = kept.closing(props.onClose)
   const [openedAt] = useState(Date.now)
-  const result = resultOf(round)
+  const result = roundResult(round)
   const { outcome, eligible, present } = result
   const run = () =>
     sendStep(me, props.session, {
@@ -148,7 +148,7 @@ export function ConfirmTallyDialog(props: RoundDialogProps) {
   // The numbers must not change between the teller's reading and confirming them.
   const [round] = useState(props.round)
   if (round.tally === null) return null
-  const result = resultOf(round)
+  const result = roundResult(round)
   const entry = round.tally.id
   const isStale = props.round.tally?.id !== entry
   const run = () =>

@@ -1,9 +1,9 @@
 import { useState } from 'react'
-import { changedFields, type MeetingRecord } from '#shared/record/adoption/corrections.ts'
-import { recordOf, type Round, wasAdopted, withChanges } from '#shared/record/adoption/rounds.ts'
+import { correctedMeetingFields, type MeetingRecord } from '#shared/record/adoption/corrections.ts'
+import { meetingRecordOf, type Round, wasAdopted, withChanges } from '#shared/record/adoption/rounds.ts'
 import { heldMeetingDates } from '#shared/record/dates.ts'
 import { NO_DETAILS } from '#shared/record/meeting.ts'
-import { formatDate } from '../../../i18n/dates.ts'
+import { formatScreenDate } from '../../../i18n/dates.ts'
 import { useLanguage } from '../../../i18n/language.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { refusals } from '../../../i18n/refusals.ts'
@@ -17,7 +17,7 @@ import { SelectField } from '../../../ui/Select.tsx'
 import { useDraft } from '../../../ui/useDraft.ts'
 import { useMe } from '../../../ui/useMe.ts'
 import { stageWords } from '../../stage/messages.ts'
-import { MAX_LINE } from '../details/fields.tsx'
+import { MAX_DETAIL_LENGTH } from '../details/fields.tsx'
 import { ballotWords } from '../messages/ballot.ts'
 import { correctionWords } from '../messages/correction.ts'
 import { detailWords } from '../messages/details.ts'
@@ -36,7 +36,7 @@ const meetingsOf = ({ state }: Journal): Meeting[] =>
   state
     .get()
     .rounds.flatMap((round) => {
-      const before = recordOf(round)
+      const before = meetingRecordOf(round)
       return before === null ? [] : { round, before }
     })
     .toReversed()
@@ -76,7 +76,9 @@ export default function CorrectionDialog({ session, onClose }: PlanProps & { onC
   const { round, before, date, eligible, reason } = form
   const tally = tallyOfDraft(form.counts, { ...NO_DETAILS, date })
   const after = { ...tally, eligible, meeting: form.meeting.trim() }
-  const changes = Object.fromEntries(changedFields(before, after).map((field) => [field, after[field]]))
+  const changes = Object.fromEntries(
+    correctedMeetingFields(before, after).map((field) => [field, after[field]]),
+  )
   const result = previewResult(round.rule, eligible, tally)
   const passes = result?.outcome === 'adopted'
   const needsNewVote = passes && !wasAdopted(round)
@@ -117,7 +119,7 @@ export default function CorrectionDialog({ session, onClose }: PlanProps & { onC
             label={words.which}
             options={meetings.map((one) => ({
               value: one.round.id,
-              label: `${formatDate(one.before.date, language)} · ${status[one.round.status]}`,
+              label: `${formatScreenDate(one.before.date, language)} · ${status[one.round.status]}`,
             }))}
             value={id}
             onChange={(chosen) => {
@@ -130,7 +132,7 @@ export default function CorrectionDialog({ session, onClose }: PlanProps & { onC
           <Field
             label={labels.name}
             required
-            maxLength={MAX_LINE}
+            maxLength={MAX_DETAIL_LENGTH}
             value={form.meeting}
             onChange={(meeting) => change({ meeting })}
           />

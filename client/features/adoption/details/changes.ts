@@ -12,11 +12,14 @@ import { today } from '../../../lib/dates.ts'
 import { joinWords } from '../../../lib/joinWords.ts'
 import type { Journal } from '../../../sync/record/journal.ts'
 
-export type Changes = Partial<MeetingDetails>
-export type DetailsProps = { details: MeetingDetails; onChange: (changes: Omit<Changes, 'method'>) => void }
+export type DetailChanges = Partial<MeetingDetails>
+export type DetailsProps = {
+  details: MeetingDetails
+  onChange: (changes: Omit<DetailChanges, 'method'>) => void
+}
 
 /** What a meeting takes over from an earlier one. A rule that was only derived is derived again. */
-export function detailsAfter(round: Round): Changes {
+export function detailsAfter(round: Round): DetailChanges {
   const { rule, ...details } = detailsOfTerms(round)
   const method = methodOf(round)
   const isDerived = canonical(rule) === canonical(ruleFor({ body: details.body, rule: null }, method))
@@ -24,7 +27,7 @@ export function detailsAfter(round: Round): Changes {
 }
 
 /** What a new plan in this language takes over from the meeting that adopted another plan. */
-export function detailsForNewPlan(details: Changes, lang: Plan['lang']): Changes | undefined {
+export function detailsForNewPlan(details: DetailChanges, lang: Plan['lang']): DetailChanges | undefined {
   if (lang !== 'en' && isAssociation(details.body)) return undefined
   // A committee that kept the default meeting and rule gets the default of this plan's language.
   const body = details.body === 'committee' && details.rule === null ? usualBody(lang) : details.body
@@ -35,7 +38,7 @@ export function detailsForNewPlan(details: Changes, lang: Plan['lang']): Changes
 /** The typed details. Until they name a body, the plan's last round or an `earlier` meeting fills them in. */
 export function plannedDetails(
   { meeting, rounds }: Pick<PlanState, 'meeting' | 'rounds'>,
-  earlier: Changes | undefined,
+  earlier: DetailChanges | undefined,
   lang: Plan['lang'],
 ): MeetingDetails {
   const last = rounds.at(-1)
@@ -44,7 +47,7 @@ export function plannedDetails(
 }
 
 /** Another body has its own roll, rule, name and signatory. A typed name stays only if it names that body. */
-export const changeBody = ({ name }: MeetingDetails, body: MeetingBody): Omit<Changes, 'method'> => ({
+export const changeBody = ({ name }: MeetingDetails, body: MeetingBody): Omit<DetailChanges, 'method'> => ({
   body,
   name: bodyInName(name) === body ? name : '',
   signatory: '',
@@ -57,7 +60,7 @@ const TYPED = ['name', 'time', 'place', 'presider', 'recorder', 'contact', 'sign
 const KEYS = MeetingDetails.keyof().options
 
 /** The valid ones among `wanted` that differ from what is `stored`. */
-export function changedDetails(stored: Changes, wanted: Changes): Changes {
+export function changedDetails(stored: DetailChanges, wanted: DetailChanges): DetailChanges {
   const before = { ...NO_DETAILS, ...stored }
   const entries = KEYS.flatMap((key) => {
     const { success, data } = MeetingDetails.shape[key].safeParse(wanted[key])
@@ -70,18 +73,18 @@ export function changedDetails(stored: Changes, wanted: Changes): Changes {
 }
 
 /** What is typed, and not chosen, among the details. */
-export const wordsOfDetails = (details: Changes): string =>
+export const wordsOfDetails = (details: DetailChanges): string =>
   joinWords(...TYPED.map((key) => details[key]), ...(details.observers ?? []))
 
 /** Why the record would refuse the dates among these details, or null. */
-export function dateFaultOf(journal: Journal, wanted: Changes): RefusalCode | null {
+export function dateFaultOf(journal: Journal, wanted: DetailChanges): RefusalCode | null {
   const state = journal.state.get()
   const details = changedDetails(state.meeting, wanted)
   return meetingDateFault(state, { kind: 'meeting-planned', details }, Date.now())
 }
 
 /** Puts the details into the record. Works offline. */
-export function rememberDetails(journal: Journal, wanted: Changes): void {
+export function rememberDetails(journal: Journal, wanted: DetailChanges): void {
   // A form that is closed on a half-typed or impossible date keeps its other details.
   const isPossible = !wanted.date || isWithin(wanted.date, plannedMeetingDates(today()).possible)
   const { date: _date, ...undated } = wanted

@@ -29,7 +29,7 @@ import { splitNames } from '../tallyDraft.ts'
 import { changeBody, type DetailsProps } from './changes.ts'
 import { usePaperLang } from './usePaperLang.ts'
 
-export const MAX_LINE = 200
+export const MAX_DETAIL_LENGTH = 200
 
 /** Names are printed on the papers, so they take their language. */
 export function useMeetingNames(details: MeetingDetails): { name: string; signatory: string } {
@@ -104,14 +104,18 @@ export function QuorumField({ details, onChange }: DetailsProps) {
 }
 
 /** Shows the derived name, ready to edit. An emptied field falls back to it on losing the focus. */
-export function NameField({ details, onChange, disabled = false }: DetailsProps & { disabled?: boolean }) {
+export function MeetingNameField({
+  details,
+  onChange,
+  disabled = false,
+}: DetailsProps & { disabled?: boolean }) {
   const words = useMessages(detailWords)
   const { name } = useMeetingNames(details)
   const [isTyping, setTyping] = useState(false)
   return (
     <Field
       label={words.name}
-      maxLength={MAX_LINE}
+      maxLength={MAX_DETAIL_LENGTH}
       disabled={disabled}
       placeholder={name}
       value={isTyping ? details.name : name}
@@ -171,7 +175,7 @@ export function PaperFields({ details, onChange }: DetailsProps) {
   const line = (key: 'time' | 'place' | 'presider' | 'recorder' | 'contact' | 'signatory', example = '') => (
     <Field
       label={words[key]}
-      maxLength={MAX_LINE}
+      maxLength={MAX_DETAIL_LENGTH}
       placeholder={example}
       value={details[key]}
       onChange={(value) => onChange({ [key]: value })}
@@ -194,7 +198,7 @@ export function PaperFields({ details, onChange }: DetailsProps) {
       />
       <TextArea
         label={words.requests}
-        maxLength={MAX_LINE}
+        maxLength={MAX_DETAIL_LENGTH}
         value={details.requests}
         onChange={(requests) => onChange({ requests })}
       />

@@ -6,12 +6,12 @@ import { call } from '../../../api/call.ts'
 import { SeenEvents } from '../../../sync/record/seenEvents.ts'
 import { useServerData } from '../../../ui/useServerData.ts'
 import { usePaperLang } from './usePaperLang.ts'
-import { type Changes, detailsAfter, detailsForNewPlan } from './changes.ts'
+import { type DetailChanges, detailsAfter, detailsForNewPlan } from './changes.ts'
 
 async function earlierMeeting(
   original: PlanId | undefined,
   lang: Plan['lang'],
-): Promise<Changes | undefined> {
+): Promise<DetailChanges | undefined> {
   const plan = original ?? (await call(planApi.list)).find(({ stage }) => isAdopted(stage))?.id
   if (plan === undefined) return undefined
   const record = new SeenEvents(plan)
@@ -24,7 +24,7 @@ async function earlierMeeting(
 }
 
 /** Defaults from the meeting that adopted an amendment's `original`, or else the committee's latest plan. */
-export function useEarlierMeeting(isNeeded: boolean, original?: PlanId): Changes | undefined {
+export function useEarlierMeeting(isNeeded: boolean, original?: PlanId): DetailChanges | undefined {
   const lang = usePaperLang()
   const key = isNeeded ? `meeting before ${original} in ${lang}` : null
   return useServerData(key, () => earlierMeeting(original, lang)).data

@@ -12,7 +12,13 @@ import { Button } from '../../../ui/Button.tsx'
 import { DateField } from '../../../ui/DateField.tsx'
 import { Checkbox, NumberField, RadioRow } from '../../../ui/Field.tsx'
 import { useMe } from '../../../ui/useMe.ts'
-import { BodyField, MeetingDateField, NameField, PaperFields, QuorumField } from '../details/fields.tsx'
+import {
+  BodyField,
+  MeetingDateField,
+  MeetingNameField,
+  PaperFields,
+  QuorumField,
+} from '../details/fields.tsx'
 import { detailWords } from '../messages/details.ts'
 import { voteFormWords } from '../messages/voteForm.ts'
 import { NoteField, TallyFields } from '../TallyFields.tsx'
@@ -123,7 +129,7 @@ export function MotionQuestions(props: MotionProps) {
         {method === 'named' && !shareable && <p className="hint text-warn">{words.localOnly}</p>}
       </div>
       <div className="meeting-name">
-        <NameField {...details} />
+        <MeetingNameField {...details} />
         {method !== 'named' && <MeetingDateField {...details} isHeld={method === 'held'} />}
         {method !== 'held' && (
           <NumberField

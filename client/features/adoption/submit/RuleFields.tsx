@@ -2,7 +2,7 @@ import { isAssociation, ruleFor } from '#shared/record/adoption/bodies.ts'
 import type { MeetingBody } from '#shared/record/adoption/events.ts'
 import { explainRule, explainShare } from '#shared/record/adoption/explain.ts'
 import { type PresetId, presetOf, PRESETS } from '#shared/record/adoption/presets.ts'
-import { quorumOf, type Rule, type Threshold } from '#shared/record/adoption/rule.ts'
+import { quorumOf, type VotingRule, type Threshold } from '#shared/record/adoption/rule.ts'
 import { useLanguage } from '../../../i18n/language.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Checkbox } from '../../../ui/Field.tsx'
@@ -63,7 +63,7 @@ function ShareField({ label, shares, value, onChange, onNumber }: ShareProps) {
   )
 }
 
-export function RuleSource({ rule, body }: { rule: Rule; body: MeetingBody }) {
+export function RuleSource({ rule, body }: { rule: VotingRule; body: MeetingBody }) {
   const words = useMessages(ruleWords)
   const preset = presetOf(rule, body)
   const source = preset && PRESETS[preset].source
@@ -88,7 +88,7 @@ export function RuleFields({ draft, onChange }: Omit<MotionProps, 'members'>) {
     ...(preset === 'custom' && { custom }),
   }
   const { attendance } = rule
-  const change = (fields: Partial<Rule>): void => onChange({ rule: { ...rule, ...fields } })
+  const change = (fields: Partial<VotingRule>): void => onChange({ rule: { ...rule, ...fields } })
   const choose = (id: PresetId): void => {
     const chosen = PRESETS[id].rule
     const keepsQuorum = chosen.attendance.people === null && attendance.people !== undefined

@@ -6,7 +6,7 @@ import { mayWrite } from '#shared/record/permissions.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import type { MemberRow } from '#shared/wire/api.ts'
 import { localDateTime } from '../../../lib/dates.ts'
-import { type Changes, plannedDetails } from '../details/changes.ts'
+import { type DetailChanges, plannedDetails } from '../details/changes.ts'
 import { draftOfTally, heldOn, type TallyDraft, tallyOfDraft } from '../tallyDraft.ts'
 
 /** The 提交表决 form: the meeting's details, and what belongs to this round alone. */
@@ -66,7 +66,7 @@ function draftOfEvent(event: OpeningEvent): Partial<MotionDraft> {
 export type DraftSources = {
   state: Pick<PlanState, 'meeting' | 'rounds'>
   /** From the committee's last meeting on another plan. */
-  earlier: Changes | undefined
+  earlier: DetailChanges | undefined
   refused: OpeningEvent | undefined
   edits: Partial<MotionDraft>
   isHeld: boolean
@@ -79,7 +79,7 @@ export type DraftSources = {
 }
 
 /** Later sources win: an earlier meeting, the details in the record, a refused attempt, this form. */
-export function draftOf(sources: DraftSources): MotionDraft {
+export function motionDraftOf(sources: DraftSources): MotionDraft {
   const { state, earlier, refused, edits, isHeld, isInRoom, fallback, today, lang } = sources
   const details = plannedDetails(state, earlier, lang)
   const planned = isInRoom === true && details.method === 'held' ? null : details.method

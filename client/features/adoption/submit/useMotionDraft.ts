@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useRef, useState, useSyncExternalStore } from 'react'
 import { type MeetingMethod, opensRound } from '#shared/record/adoption/events.ts'
-import { ApiError } from '../../../api/errors.ts'
+import { ResponseError } from '../../../api/errors.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { today } from '../../../lib/dates.ts'
 import { joinWords } from '../../../lib/joinWords.ts'
@@ -11,7 +11,7 @@ import { dateFaultOf, rememberDetails, wordsOfDetails } from '../details/changes
 import { usePaperLang } from '../details/usePaperLang.ts'
 import { detailWords } from '../messages/details.ts'
 import { wordsOfTally } from '../tallyDraft.ts'
-import { draftOf, type DraftSources, type MotionDraft } from './motionDraft.ts'
+import { motionDraftOf, type DraftSources, type MotionDraft } from './motionDraft.ts'
 import type { Prefill } from './usePrefill.ts'
 
 type Edits = Partial<MotionDraft>
@@ -50,7 +50,7 @@ export function useMotionDraft(journal: Journal, { members, earlier, isHeld, isI
   const hasColleagues = members.some(({ id, joinedAt }) => id !== user.id && joinedAt !== null)
   const fallback: MeetingMethod = hasColleagues ? 'named' : isInRoom ? 'paper' : 'held'
   // Derived on every render: the record, the members and the earlier meeting may arrive after the form opens.
-  const draft = draftOf({
+  const draft = motionDraftOf({
     ...record,
     earlier,
     edits: { ...kept, ...edits },
@@ -77,7 +77,7 @@ export function useMotionDraft(journal: Journal, { members, earlier, isHeld, isI
     async finish(send) {
       // An online vote's form shows no date.
       const fault = draft.method === 'named' ? null : dateFaultOf(journal, draft)
-      if (fault !== null) throw new ApiError(fault)
+      if (fault !== null) throw new ResponseError(fault)
       setFrozen(record)
       // Restored edits would otherwise leave the form when the record takes them.
       typed.set(edits)

@@ -4,12 +4,12 @@ import type { MemberRow } from '#shared/wire/api.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { call } from '../../../api/call.ts'
 import { useServerData } from '../../../ui/useServerData.ts'
-import type { Changes } from '../details/changes.ts'
+import type { DetailChanges } from '../details/changes.ts'
 import { useEarlierMeeting } from '../details/useEarlierMeeting.ts'
 
 export type Prefill = {
   members: readonly MemberRow[]
-  earlier: Changes | undefined
+  earlier: DetailChanges | undefined
   reload: () => Promise<unknown>
 }
 

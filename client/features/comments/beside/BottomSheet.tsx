@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { MessageSquarePlus, X } from 'lucide-react'
 import { type ReactNode, useEffect, useEffectEvent, useRef } from 'react'
 import type { Commenting } from '../../../editor/comments/commenting.ts'
-import { isNew } from '../../../editor/comments/newComments.ts'
+import { isNewCommentKey } from '../../../editor/comments/newComments.ts'
 import { scrollToPlace } from '../../../editor/comments/placeOnScreen.ts'
 import { hasScreenKeyboard } from '../../../lib/screenKeyboard.ts'
 import { useMessages } from '../../../i18n/messages.ts'
@@ -68,7 +68,7 @@ export function BottomSheet({ editor, onBegin, onList, onClose, children, ...ste
       style={{ ...(isAlone ? { height } : { maxHeight: height * MAX_SHARE }), marginBottom: keyboard }}
     >
       <div className="row nowrap gap-1 comment-sheet-head">
-        {isNew(chosen.id) ? <strong>{newComment}</strong> : <Stepper {...steps} />}
+        {isNewCommentKey(chosen.id) ? <strong>{newComment}</strong> : <Stepper {...steps} />}
         <span className="grow" />
         {onBegin && (
           <Button variant="icon" aria-label={words.begin} title={words.begin} onClick={onBegin}>

@@ -4,8 +4,8 @@ import { createPortal } from 'react-dom'
 import type { EventId } from '#shared/plan/ids.ts'
 import { mayComment } from '#shared/record/permissions.ts'
 import { beginOnSection } from '../../../editor/comments/beginComment.ts'
-import { isNew } from '../../../editor/comments/newComments.ts'
-import { startOf } from '../../../editor/comments/placeOnScreen.ts'
+import { isNewCommentKey } from '../../../editor/comments/newComments.ts'
+import { anchorPosition } from '../../../editor/comments/placeOnScreen.ts'
 import { hasScreenKeyboard } from '../../../lib/screenKeyboard.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { isImeKey } from '../../../lib/ime.ts'
@@ -61,7 +61,7 @@ export default function CommentsBeside({ editor, view: given, onList, ...props }
   useReveal(editor, commenting, view !== 'covered')
 
   const close = (): void => {
-    const start = startOf(editor.view, chosen?.place)
+    const start = anchorPosition(editor.view, chosen?.place)
     commenting.close()
     if (hasScreenKeyboard()) return
     if (start !== null) editor.commands.setTextSelection(start)
@@ -92,7 +92,7 @@ export default function CommentsBeside({ editor, view: given, onList, ...props }
       )
     if (!thread)
       return (
-        isNew(card.id) && (
+        isNewCommentKey(card.id) && (
           <NewComment draftKey={card.id} rights={rights} commenting={commenting} text={typed} focus={null} />
         )
       )
@@ -128,7 +128,7 @@ export default function CommentsBeside({ editor, view: given, onList, ...props }
     if (key === 'Escape' && isInside && !defaultPrevented && !isImeKey(nativeEvent)) close()
   }
   const paper = editor.isDestroyed ? null : editor.view.dom.closest('.sheet')
-  const section = rights.comment && !isNew(chosen?.id) ? groupAt(typed, chosen?.place) : undefined
+  const section = rights.comment && !isNewCommentKey(chosen?.id) ? groupAt(typed, chosen?.place) : undefined
   return (
     <div
       className="comments-host"

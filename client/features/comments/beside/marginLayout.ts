@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { flushSync } from 'react-dom'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
-import { blockOf, topOf } from '../../../editor/comments/placeOnScreen.ts'
+import { blockElementAt, topOf } from '../../../editor/comments/placeOnScreen.ts'
 import { isLong } from '../../../editor/layout/longText.ts'
 import { NearBlocks } from '../nearBlocks.ts'
 import { arrangeCards, type CardPosition, type CardSize } from './arrangeCards.ts'
@@ -110,7 +110,7 @@ export class MarginLayout {
     this.passages = new Map()
     for (const { place } of this.drawsAll() ? [] : this.cards)
       if (place !== undefined && !this.passages.has(place.block))
-        this.passages.set(place.block, blockOf(this.editor.view, place))
+        this.passages.set(place.block, blockElementAt(this.editor.view, place))
     return [...this.passages.values()].filter((element) => element !== null)
   }
 

@@ -4,7 +4,7 @@ import type { OpenConflict } from '#shared/record/conflicts.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Commenting } from '../../../editor/comments/commenting.ts'
-import { isNew, type NewKey, useNewKeys } from '../../../editor/comments/newComments.ts'
+import { isNewCommentKey, type NewKey, useNewKeys } from '../../../editor/comments/newComments.ts'
 import { useObservable } from '../../../lib/useObservable.ts'
 import { comparePlaces } from '../sortThreads.ts'
 
@@ -49,7 +49,7 @@ export function useCards(
   return useMemo(() => {
     const cardOf = (id: Card['id'], more: Partial<Card>): Card => {
       const place = places.get(id)
-      const isOpen = id === last.id || isNew(id) || unsent.some((thread) => thread.id === id)
+      const isOpen = id === last.id || isNewCommentKey(id) || unsent.some((thread) => thread.id === id)
       return { id, place: place?.kind === 'orphan' ? undefined : place, isUnsettled: false, isOpen, ...more }
     }
     const awaitsEdit = ({ thread, place }: Card): boolean =>
@@ -66,7 +66,7 @@ export function useCards(
       ...conflicts.map((conflict) => cardOf(conflict.id, { conflict, isUnsettled: true })),
       // 会议模式 has its own list.
       ...(isProjected ? [] : comments),
-      ...(isProjected ? [] : forms.split(',').filter(isNew)).map((key) => cardOf(key, {})),
+      ...(isProjected ? [] : forms.split(',').filter(isNewCommentKey)).map((key) => cardOf(key, {})),
     ].toSorted((a, b) => comparePlaces(turnOf(a), turnOf(b)))
     return { cards, chosen: cards.find((card) => card.id === last.id) }
   }, [threads, conflicts, places, last, forms, isProjected, showsThreads, unsent, toEdit])

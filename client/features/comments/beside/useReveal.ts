@@ -3,7 +3,7 @@ import { useEffect } from 'react'
 import { unanswered } from '#shared/record/consultation/progress.ts'
 import type { Commenting } from '../../../editor/comments/commenting.ts'
 import { scrollToPlace } from '../../../editor/comments/placeOnScreen.ts'
-import { settle } from '../../../editor/layout/chunks.ts'
+import { repeatScroll } from '../../../editor/layout/chunks.ts'
 import { useObservable } from '../../../lib/useObservable.ts'
 import { sortThreads } from '../sortThreads.ts'
 
@@ -41,7 +41,7 @@ export function useReveal(editor: Editor, commenting: Commenting, isReady: boole
     const isInMargin = card?.matches('.comment-margin *') === true
     const { view } = editor
     if (reveal !== 'focus')
-      settle(() => {
+      repeatScroll(() => {
         if (commenting.chosen.get() !== id) return
         scrollToPlace(view, places.get(id), isInMargin ? card.offsetHeight + BELOW : undefined)
       })

@@ -1,9 +1,9 @@
 import { hasHeaderRow } from '#shared/documents/export/html.ts'
-import type { List, RenderedBlock, Table, TableCell, TextBlock } from '#shared/reading/render/tree.ts'
+import type { List, RenderedBlock, RenderedTable, TableCell, TextBlock } from '#shared/reading/render/tree.ts'
 import { runsText, sliceRuns } from '#shared/reading/render/walk.ts'
 
 /** `continued`: the first block began on the page before, so it gets no indent or list marker. */
-export type Page = { blocks: RenderedBlock[]; continued: boolean }
+export type PrintPage = { blocks: RenderedBlock[]; continued: boolean }
 
 type Fits<T> = (candidate: T) => boolean
 type Split<T> = { head: T; tail: T; continued: boolean }
@@ -65,10 +65,10 @@ function splitRow(row: readonly TableCell[], fits: Fits<TableCell[]>): [TableCel
 }
 
 /** Repeats the header row. A merged cell that crosses the break continues as an empty cell. */
-function splitTable(table: Table, fits: Fits<Table>): Split<Table> | null {
+function splitTable(table: RenderedTable, fits: Fits<RenderedTable>): Split<RenderedTable> | null {
   const header = table.rows.slice(0, hasHeaderRow(table) ? 1 : 0)
   const body = table.rows.slice(header.length)
-  const withRows = (rows: TableCell[][]): Table => ({ ...table, rows: [...header, ...rows] })
+  const withRows = (rows: TableCell[][]): RenderedTable => ({ ...table, rows: [...header, ...rows] })
   const count = largest(body.length - 1, (one) => fits(withRows(body.slice(0, one))))
   const [next = [], ...rest] = body.slice(count)
   if (count === 0) {
@@ -116,9 +116,12 @@ function splitBlocks(blocks: readonly RenderedBlock[], fits: Fits<RenderedBlock[
 }
 
 /** Breaks blocks into pages; `fits` measures a candidate for the page with this index. */
-export function paginate(blocks: RenderedBlock[], fits: (page: Page, index: number) => boolean): Page[] {
-  const pages: Page[] = []
-  let rest: Page = { blocks, continued: false }
+export function paginate(
+  blocks: RenderedBlock[],
+  fits: (page: PrintPage, index: number) => boolean,
+): PrintPage[] {
+  const pages: PrintPage[] = []
+  let rest: PrintPage = { blocks, continued: false }
   while (rest.blocks.length > 0) {
     const { continued } = rest
     const parts = splitBlocks(rest.blocks, (head) => fits({ blocks: head, continued }, pages.length))

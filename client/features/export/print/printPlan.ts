@@ -9,13 +9,13 @@ import {
   withImageSources,
 } from '#shared/documents/export/html.ts'
 import { HTML_TYPOGRAPHY, type HtmlTypography } from '#shared/documents/export/htmlStyles.ts'
-import { sectionsOf } from '#shared/documents/export/pages.ts'
+import { pageSectionsOf } from '#shared/documents/export/pages.ts'
 import type { Orientation } from '#shared/plan/blocks/layout.ts'
 import { type Masthead, mastheadOf } from '#shared/plan/blocks/masthead.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
 import { browserEnglish } from '../../../i18n/language.ts'
 import { shownFile } from '../../../ui/files/watchFileUrl.ts'
-import { type Page, paginate } from './paginate.ts'
+import { type PrintPage, paginate } from './paginate.ts'
 
 type PrintSource = Pick<ExportSource, 'frozen' | 'adoption'>
 
@@ -84,16 +84,16 @@ function buildPrintCopy(doc: Y.Doc, source: PrintSource): void {
 
   // Without @page margin boxes (Chrome before 131), page numbers need pages that are measured here.
   const note = printed.footer && `<small>${escapeHtml(printed.footer)}</small>`
-  const sections = sectionsOf(plan.blocks)
+  const sections = pageSectionsOf(plan.blocks)
   const masthead = sections[0] ? mastheadHtml(plan, sections[0]) : ''
-  const sheet = (page: Page, index: number, orientation: Orientation): string =>
+  const sheet = (page: PrintPage, index: number, orientation: Orientation): string =>
     `<section class="${orientation}"><div><article class="${page.continued ? 'continued' : ''}">${index === 0 ? masthead : ''}` +
     `${withUrls(blocksToHtml(page.blocks, typography.hangs))}</article><footer>${typography.pageNumber(index + 1)}${note}</footer></div></section>`
   const sheets: string[] = []
   host.style.cssText = 'display: block; position: fixed; contain: strict'
   for (const { orientation, blocks } of sections) {
     const before = sheets.length
-    const measure = (page: Page, index: number): number => {
+    const measure = (page: PrintPage, index: number): number => {
       content.innerHTML = sheet(page, index, orientation)
       return content.querySelector('article')?.offsetHeight ?? 0
     }

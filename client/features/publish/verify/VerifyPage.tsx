@@ -9,10 +9,10 @@ import { Button } from '../../../ui/Button.tsx'
 import { EntryLayout } from '../../../ui/EntryLayout.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { verifyWords } from './messages.ts'
-import { type Result, VerifyResult } from './VerifyResult.tsx'
+import { type VerifyState, VerifyResult } from './VerifyResult.tsx'
 import './verify.css'
 
-async function check(form: FormData): Promise<Result> {
+async function check(form: FormData): Promise<VerifyState> {
   const file = form.get('file')
   if (!(file instanceof File) || file.size > MAX_BUNDLE_BYTES) return 'unreadable'
   const [code, key] = ['code', 'key'].map((name) => (form.get(name) as string | null)?.trim() || undefined)
@@ -25,7 +25,7 @@ async function check(form: FormData): Promise<Result> {
 /** Checks an adopted Word file or a bundle in the browser. It sends no request and needs no session. */
 export default function VerifyPage() {
   const words = useMessages(verifyWords)
-  const [result, setResult] = useState<Result | null>(null)
+  const [result, setResult] = useState<VerifyState | null>(null)
   const [name, setName] = useState('')
   useEffect(() => isPageReady.set(true), [])
   return (

@@ -1,5 +1,5 @@
 import { reportVerdict } from '#shared/documents/bundle/report.ts'
-import type { Verdict } from '#shared/documents/bundle/verify.ts'
+import type { BundleVerdict } from '#shared/documents/bundle/verify.ts'
 import { writeHtml } from '#shared/documents/export/html.ts'
 import { reportDocx, VERDICT_WORDS } from '#shared/documents/verify/report.ts'
 import type { DocxVerdict } from '#shared/documents/verify/verifyDocx.ts'
@@ -10,7 +10,7 @@ import { useMessages } from '../../../i18n/messages.ts'
 import { Redline } from '../../../ui/Redline.tsx'
 import { verifyWords } from './messages.ts'
 
-export type Result = Verdict | DocxVerdict | 'working' | 'unreadable'
+export type VerifyState = BundleVerdict | DocxVerdict | 'working' | 'unreadable'
 
 function BundleText({ document, files }: { document: RenderedDocument; files: FileContents | undefined }) {
   const words = useMessages(verifyWords)
@@ -22,7 +22,7 @@ function BundleText({ document, files }: { document: RenderedDocument; files: Fi
   )
 }
 
-function BundleResult({ verdict }: { verdict: Verdict }) {
+function BundleResult({ verdict }: { verdict: BundleVerdict }) {
   const lines = reportVerdict(verdict, useLanguage())
   if (!verdict.ok) return <p className="error-note">{lines}</p>
   const isConfirmed = (verdict.codeChecked || verdict.keyChecked) && verdict.bundle.round.status !== 'void'
@@ -70,7 +70,7 @@ function DocxResult({ verdict }: { verdict: DocxVerdict }) {
   )
 }
 
-export function VerifyResult({ result }: { result: Result }) {
+export function VerifyResult({ result }: { result: VerifyState }) {
   const words = useMessages(verifyWords)
   if (typeof result === 'string')
     return <p className={result === 'working' ? 'soft' : 'error-note'}>{words[result]}</p>

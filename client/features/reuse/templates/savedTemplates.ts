@@ -9,13 +9,18 @@ import { frontOf } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { templateApi } from '#shared/wire/routes/templates.ts'
 import { call } from '../../../api/call.ts'
-import { ApiError, NetworkError } from '../../../api/errors.ts'
+import { ResponseError, NetworkError } from '../../../api/errors.ts'
 import { loadFile } from '../../../sync/files/transfer.ts'
 import { readPlanDoc } from '../../../sync/plans/copyPlan.ts'
 import { createPlans } from '../../../sync/plans/createPlans.ts'
-import type { Owner } from '../../../sync/planSession.ts'
+import type { CopyOwner } from '../../../sync/planSession.ts'
 
-export async function saveTemplate(me: Owner, plan: PlanId, mustSync: boolean, name: string): Promise<void> {
+export async function savePlanAsTemplate(
+  me: CopyOwner,
+  plan: PlanId,
+  mustSync: boolean,
+  name: string,
+): Promise<void> {
   const { front, body } = await readPlanDoc(me, plan, mustSync, (doc) => ({
     front: exportedFront(doc, frontOf(doc)),
     body: exportedBody(doc),
@@ -34,8 +39,8 @@ export async function saveTemplate(me: Owner, plan: PlanId, mustSync: boolean, n
 }
 
 /** Returns the new plan's path. */
-export async function createFromTemplate(me: Owner, template: string): Promise<string> {
+export async function createFromTemplate(me: CopyOwner, template: string): Promise<string> {
   const read = readPlanJson((await call(templateApi.get, { params: { template } })).content)
-  if (!read.ok) throw new ApiError('malformed')
+  if (!read.ok) throw new ResponseError('malformed')
   return createPlans(me, [read.content])
 }

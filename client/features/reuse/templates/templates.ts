@@ -5,11 +5,15 @@ import { currentLanguage, type Language } from '../../../i18n/language.ts'
 import { planYear } from '../../../lib/planYear.ts'
 import { ASSOCIATION_TEMPLATES, isAssociationName } from './associations.ts'
 import { english } from './en.ts'
-import { simplified } from './zh-Hans.ts'
-import { traditional } from './zh-Hant.ts'
+import { simplifiedTemplates } from './zh-Hans.ts'
+import { traditionalTemplates } from './zh-Hant.ts'
 import type { TemplateName, TemplateTexts } from './types.ts'
 
-const TEXTS: Record<Language, TemplateTexts> = { 'zh-Hans': simplified, 'zh-Hant': traditional, en: english }
+const TEXTS: Record<Language, TemplateTexts> = {
+  'zh-Hans': simplifiedTemplates,
+  'zh-Hant': traditionalTemplates,
+  en: english,
+}
 
 /** A template in the screen's language, read into blocks like any other text. */
 export function readTemplate(name: TemplateName, today = new Date()): { front: Front; blocks: Block[] } {

@@ -1,7 +1,7 @@
 import { commonWords } from '../../../i18n/common.ts'
 import type { TemplateTexts } from './types.ts'
 
-export const simplified: TemplateTexts = {
+export const simplifiedTemplates: TemplateTexts = {
   blank: commonWords['zh-Hans'].blankTitle('{year}'),
   school: `{year}年上半年学校工会工作计划
 

@@ -1,7 +1,7 @@
 import { commonWords } from '../../../i18n/common.ts'
 import type { TemplateTexts } from './types.ts'
 
-export const traditional: TemplateTexts = {
+export const traditionalTemplates: TemplateTexts = {
   blank: commonWords['zh-Hant'].blankTitle('{year}'),
   school: `{year}年上半年學校教師會工作計畫
 

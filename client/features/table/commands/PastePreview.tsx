@@ -5,7 +5,7 @@ import { Dialog } from '../../../ui/Dialog.tsx'
 import { usePlanLang } from '../../../ui/planLang.ts'
 import { Select } from '../../../ui/Select.tsx'
 import type { ShownRow } from '../rows.ts'
-import { type CellValue, exportedTitle, wordsIn } from './cellValues.ts'
+import { type CellAssignment, exportedTitle, shownCellWords } from './cellValues.ts'
 import type { Destination, MatchedRow } from './matchSheet.ts'
 import { commandWords } from './messages.ts'
 import { previewWords } from './previewMessages.ts'
@@ -29,14 +29,14 @@ const joined = (parts: readonly string[]): string => [...new Set(parts)].filter(
 
 /** Rows may share a title, so their time and owners follow it. */
 const nameOf = (row: ShownRow): string =>
-  joined([row.cells.title, wordsIn(row, 'time'), wordsIn(row, 'owners')])
+  joined([row.cells.title, shownCellWords(row, 'time'), shownCellWords(row, 'owners')])
 
-function Changes({ cells }: { cells: readonly CellValue[] }) {
+function Changes({ cells }: { cells: readonly CellAssignment[] }) {
   const { blank } = useMessages(previewWords)
   return cells.map(({ row, column, value }) => (
     <div key={column} className="paste-change">
       <span className="soft">{columnName(column)}</span>{' '}
-      {wordsIn(row, column) && <del>{wordsIn(row, column)}</del>} → <ins>{value || blank}</ins>
+      {shownCellWords(row, column) && <del>{shownCellWords(row, column)}</del>} → <ins>{value || blank}</ins>
     </div>
   ))
 }
@@ -46,7 +46,7 @@ type QuestionProps = {
   row: MatchedRow
   /** The rows that no title has surely named. */
   free: readonly ShownRow[]
-  changes: readonly CellValue[]
+  changes: readonly CellAssignment[]
   onAnswer: (to: Destination) => void
 }
 
@@ -169,7 +169,7 @@ export function PastePreview({ paste, refusal, onChange, onConfirm, onClose }: P
               <li key={row.id} className="paste-update">
                 <div>
                   <strong lang={lang}>{row.cells.title}</strong>{' '}
-                  <span className="soft">{wordsIn(row, 'time')}</span>
+                  <span className="soft">{shownCellWords(row, 'time')}</span>
                 </div>
                 <div>
                   <Changes cells={cells} />

@@ -5,13 +5,13 @@ import { budgetsIn, type PlacedSum, sumsAt, sumsOfBlock } from '#shared/writing/
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { MenuItem } from '../../../ui/Menu.tsx'
-import { lineOf } from '../../answers/giveAnswer.ts'
+import { blocksOfLine } from '../../answers/giveAnswer.ts'
 import { LineItems, SumItems } from '../../answers/LineItems.tsx'
 import { type LineAnswer, mayBeCost } from '../../answers/lines.ts'
 import { answerWords } from '../../answers/messages.ts'
 import { showSum } from '../../answers/sums.ts'
 import { rowsByBlock, type ShownRow } from '../rows.ts'
-import { refOf, type RunCommand } from './runCommand.ts'
+import { rowRefOf, type RunCommand } from './runCommand.ts'
 
 type Props = {
   rows: readonly ShownRow[]
@@ -27,7 +27,7 @@ function sumsOfRow(typed: TypedPlanState, { block, entry, sum }: ShownRow): Plac
   if (entry === undefined) return sumsOfBlock(typed, block).filter((one) => one.sum.start === sum?.start)
   const inLine =
     rowsByBlock(typed)(block).length === 1
-      ? lineOf(typed, block).flatMap(({ id }) => sumsOfBlock(typed, id))
+      ? blocksOfLine(typed, block).flatMap(({ id }) => sumsOfBlock(typed, id))
       : sumsAt(typed, { block, ...quoteSpan(entry) })
   const budget = budgetsIn(typed).get(entry)
   return budget && !inLine.includes(budget) ? [...inLine, budget] : inLine
@@ -42,7 +42,10 @@ export function RowAnswers({ rows, typed, run, dropRows, onSum }: Props): ReactN
     run(({ latest, commit }) => {
       const others = latest(rows).filter((row) => row.kind !== kind)
       const { selection } = commit(
-        others.map((row) => ({ operation: { type: 'kind', of: refOf(row), kind }, title: row.cells.title })),
+        others.map((row) => ({
+          operation: { type: 'kind', of: rowRefOf(row), kind },
+          title: row.cells.title,
+        })),
       )
       selection.clear()
       if (selection.cursor) selection.moveTo(selection.cursor)

@@ -1,25 +1,25 @@
 /** What a cell gives to a copy, and how a pasted value compares with it. */
-import { isBlank } from '#shared/plan/fields/fields.ts'
+import { isBlankValue } from '#shared/plan/fields/fields.ts'
 import { narrow } from '#shared/plan/numbering/numerals.ts'
 import { currencyKey, isOpenAnswer, parseMoney, parseTime, spellTime } from '#shared/reading/reader/values.ts'
 import { onOneLine } from '#shared/reading/table/cells.ts'
 import { capitalised, compactTitle } from '#shared/reading/table/shortTitle.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
-import { conventionsOf } from '../../fieldEditor/openEntry.ts'
+import { entryConventionsOf } from '../../fieldEditor/openEntry.ts'
 import type { DataColumn } from '../cursor.ts'
 import type { ShownRow } from '../rows.ts'
 import type { CopiedCell } from './clipboardFormats.ts'
 
-export type CellValue = { row: ShownRow; column: DataColumn; value: string }
+export type CellAssignment = { row: ShownRow; column: DataColumn; value: string }
 /** What each cell said when it was last copied, by its row's id. */
-export type Copied = ReadonlyMap<string, ReadonlyMap<DataColumn, CopiedCell>>
+export type CopiedCells = ReadonlyMap<string, ReadonlyMap<DataColumn, CopiedCell>>
 
 /** A sum as a spreadsheet formats it: 1,200 or ¥1,200.00. */
 const FORMATTED_SUM = /^(\p{Sc}?) ?(\d{1,3}(?:,\d{3})+|\d+)(\.\d{1,2})?$/u
 /** #REF!, #N/A, or the ### of a narrow column. */
 const SHEET_ERROR = /^#(?:#+|[A-Z/0]+[!?]|N\/A)$/u
 
-export function wordsIn({ cells, columns }: ShownRow, column: DataColumn): string {
+export function shownCellWords({ cells, columns }: ShownRow, column: DataColumn): string {
   if (columns?.includes(column) === false) return ''
   return column === 'time' ? [cells.time, cells.frequency].filter(Boolean).join(' ') : cells[column]
 }
@@ -31,18 +31,18 @@ const isPlanCurrency = (unit: string, { text }: TypedPlanState): boolean =>
 export function copyOf(row: ShownRow, column: DataColumn, typed: TypedPlanState): CopiedCell {
   const { cost } = row
   const isExact = cost?.comparator === '=' && cost.valueMax === null && isPlanCurrency(cost.unit, typed)
-  return { words: wordsIn(row, column), ...(column === 'budget' && isExact && { sum: cost.value }) }
+  return { words: shownCellWords(row, column), ...(column === 'budget' && isExact && { sum: cost.value }) }
 }
 
 /** A pasted value as it would be typed: on one line, and without a spreadsheet's formatting. */
 export function typedForm(value: string, column: DataColumn, typed: TypedPlanState): string {
   const { lang } = typed.plan
   const lines = value.trim().replace(/\s*\n\s*/gu, '\n')
-  if (isBlank(lines)) return ''
+  if (isBlankValue(lines)) return ''
   if (column === 'owners') return lines.replace(/[、，,]?\n/gu, lang === 'en' ? ', ' : '、')
   const words = onOneLine(lines).replaceAll('\t', ' ')
   if (column === 'time') {
-    const [only = words, other] = spellTime(words, lang, conventionsOf(typed))
+    const [only = words, other] = spellTime(words, lang, entryConventionsOf(typed))
     return other === undefined ? only : words
   }
   const [, sign = '', whole, decimals = ''] = (column === 'budget' && FORMATTED_SUM.exec(narrow(words))) || []
@@ -69,7 +69,7 @@ function plainSum(value: string, typed: TypedPlanState): number | undefined {
 }
 
 /** Whether a value in its `typedForm` is what this cell says, or what a spreadsheet makes of that. */
-export const isSameValue = (
+export const matchesCopiedCell = (
   value: string,
   { words, sum }: CopiedCell,
   column: DataColumn,
@@ -80,12 +80,12 @@ export const isSameValue = (
 
 /** A value that comes back as it was copied must not undo what a colleague has written since. */
 export function isAsCopied(
-  { row, column, value }: CellValue,
-  copied: Copied | null,
+  { row, column, value }: CellAssignment,
+  copied: CopiedCells | null,
   typed: TypedPlanState,
 ): boolean {
   const before = copied?.get(row.id)?.get(column)
-  return before !== undefined && isSameValue(value, before, column, typed)
+  return before !== undefined && matchesCopiedCell(value, before, column, typed)
 }
 
 /** Whether a value is plainly another column's. A cell takes any typed words, but a paste may have no preview. */

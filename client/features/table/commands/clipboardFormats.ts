@@ -5,13 +5,13 @@ import { rowAt, TAB } from '#shared/reading/inputs/formats/lineCells.ts'
 import { isHidden, visibleText } from '#shared/reading/inputs/html/visible.ts'
 import { type SpannedCell, walkHtml } from '#shared/reading/inputs/html/walk.ts'
 import { clipboardContent, isTooLong } from '../../../editor/paste/ordinaryPaste.ts'
-import { MAX_CELLS } from '../../../editor/paste/visibleHtml.ts'
+import { MAX_PASTED_CELLS } from '../../../editor/paste/visibleHtml.ts'
 
 /** A spreadsheet gets the `sum` in place of the words, so that it can add a column up. */
 export type CopiedCell = { words: string; sum?: number }
 
 /** Rows of cells. Null is a position that a merged cell above it covers. */
-export type Sheet = (string | null)[][]
+export type ClipboardSheet = (string | null)[][]
 
 /** Carries the cells' words between task tables, so that a budget keeps its working: 100元×40人. */
 const OWN_TYPE = 'application/x-gongni-cells'
@@ -45,7 +45,7 @@ export function writeClipboard(data: DataTransfer, rows: readonly (readonly Copi
   data.setData(OWN_TYPE, JSON.stringify(rows.map((row) => row.map(({ words }) => words))))
 }
 
-function ownSheet(json: string): Sheet | null {
+function ownSheet(json: string): ClipboardSheet | null {
   try {
     return OwnCells.parse(JSON.parse(json)).map((row) => row.map(visibleText))
   } catch {
@@ -54,8 +54,8 @@ function ownSheet(json: string): Sheet | null {
 }
 
 /** Excel also spans text across the empty cells that it overflows, so the further columns of a cell are empty. */
-function withoutSpans(rows: readonly SpannedCell[][]): Sheet {
-  const sheet: Sheet = rows.map(() => [])
+function withoutSpans(rows: readonly SpannedCell[][]): ClipboardSheet {
+  const sheet: ClipboardSheet = rows.map(() => [])
   for (const [top, cells] of rows.entries()) {
     let left = 0
     for (const { words, rows: height, columns: width } of cells) {
@@ -69,7 +69,7 @@ function withoutSpans(rows: readonly SpannedCell[][]): Sheet {
 }
 
 /** Null unless the HTML is one table and nothing else. */
-function htmlSheet(html: string): Sheet | null {
+function htmlSheet(html: string): ClipboardSheet | null {
   if (!/<table/iu.test(html)) return null
   const { lines, tables } = walkHtml(new DOMParser().parseFromString(html, 'text/html').body, {
     accept: (element) => !isHidden(element),
@@ -83,14 +83,14 @@ function htmlSheet(html: string): Sheet | null {
 }
 
 /** A spreadsheet ends its last row with a line break too. */
-function textSheet(text: string): Sheet {
+function textSheet(text: string): ClipboardSheet {
   if (text === '') return []
   const lines = visibleText(text)
     .replace(/\n$/u, '')
     .split('\n')
     .map((words) => ({ words, marks: [] }))
-  const sheet: Sheet = []
-  for (let at = 0; at < lines.length && sheet.length <= MAX_CELLS;) {
+  const sheet: ClipboardSheet = []
+  for (let at = 0; at < lines.length && sheet.length <= MAX_PASTED_CELLS;) {
     const { cells, end } = rowAt(lines, at, TAB)
     sheet.push(cells.map(({ words }) => withoutTextMark(words)))
     at = end
@@ -115,7 +115,7 @@ function unrounded(shown: string, plain: string): string {
 }
 
 /** Excel's HTML has a number as its column shows it, and the plain text has its value. */
-function withExactNumbers(sheet: Sheet, text: string): Sheet {
+function withExactNumbers(sheet: ClipboardSheet, text: string): ClipboardSheet {
   // A cell that begins with a quotation mark can make the text read as fewer cells.
   const unquoted = text.replace(/\r?\n$/u, '').split(/\r?\n/u)
   const plain = [textSheet(text), unquoted.map((line) => line.split('\t'))].find(
@@ -126,7 +126,7 @@ function withExactNumbers(sheet: Sheet, text: string): Sheet {
   )
 }
 
-export type PastedSheet = { sheet: Sheet; isOwn: boolean }
+export type PastedSheet = { sheet: ClipboardSheet; isOwn: boolean }
 
 /**
  * Null if there are too many cells. HTML comes before text, in which Excel does not escape a cell's own quotation marks.
@@ -138,5 +138,5 @@ export function readClipboard(event: ClipboardEvent): PastedSheet | null {
   const own = ownSheet(event.clipboardData?.getData(OWN_TYPE) ?? '')
   const html = own ? null : htmlSheet(content.html)
   const sheet = own ?? (html ? withExactNumbers(html, content.text) : textSheet(content.text))
-  return sheet.flat().length > MAX_CELLS ? null : { sheet, isOwn: own !== null }
+  return sheet.flat().length > MAX_PASTED_CELLS ? null : { sheet, isOwn: own !== null }
 }

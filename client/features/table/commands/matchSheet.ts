@@ -1,18 +1,18 @@
 /** Finds the table's row for each pasted row, and says which of them the author must confirm. */
 import { isTotalRow, parseMoney } from '#shared/reading/reader/values.ts'
-import { matchRowsWithEvidence, type Row } from '#shared/reading/reader/matchRows.ts'
+import { matchRowsWithEvidence, type MatchableRow } from '#shared/reading/reader/matchRows.ts'
 import type { DataColumn } from '../cursor.ts'
-import { linesOf, rowsOf } from '../lines.ts'
+import { gridLinesOf, actionableRows } from '../lines.ts'
 import type { ShownGroup, ShownRow } from '../rows.ts'
-import { type Copied, copyOf, exportedTitle, typedForm } from './cellValues.ts'
+import { type CopiedCells, copyOf, exportedTitle, typedForm } from './cellValues.ts'
 import type { CopiedCell } from './clipboardFormats.ts'
-import type { Command } from './runCommand.ts'
-import type { SheetRow, TitledSheet } from './sheetColumns.ts'
+import type { TableCommand } from './runCommand.ts'
+import type { PastedRow, TitledSheet } from './sheetColumns.ts'
 
 /** Where a pasted row goes. */
 export type Destination = ShownRow | 'new' | 'skip'
 
-export type MatchedRow = SheetRow & {
+export type MatchedRow = PastedRow & {
   to: Destination
   /** Why she is asked; null if the title leaves no doubt. `gone` is a row that was deleted after she copied it. */
   doubt: 'title' | 'namesake' | 'gone' | null
@@ -27,8 +27,8 @@ export type SheetMatch = {
 }
 
 /** `row` is undefined for one that is gone. */
-type Known = Row & { row: ShownRow | undefined; title: string }
-type Pasted = Row & { own: SheetRow }
+type Known = MatchableRow & { row: ShownRow | undefined; title: string }
+type Pasted = MatchableRow & { own: PastedRow }
 
 /** A value without what a spreadsheet or an export may change, so that equal values are equal strings. */
 function comparable(value: string, column: DataColumn): string {
@@ -36,22 +36,22 @@ function comparable(value: string, column: DataColumn): string {
   return column === 'title' ? value : value.replace(/[\s,]/gu, '')
 }
 
-const pastedRow = (own: SheetRow): Pasted => ({
+const pastedRow = (own: PastedRow): Pasted => ({
   own,
   cells: Object.fromEntries(own.values.map(({ column, value }) => [column, comparable(value, column)])),
 })
 
 /** The table's rows as the sheet knows them. A colleague may have renamed, moved or deleted one since it was copied. */
 function knownRows(
-  { grid, typed }: Command,
+  { grid, typed }: TableCommand,
   pasted: readonly Pasted[],
-  copied: Copied | null,
+  copied: CopiedCells | null,
   isExport: boolean,
 ): Known[] {
   const columns = [...new Set(pasted.flatMap(({ own }) => own.values.map(({ column }) => column)))]
   const titles = new Set(pasted.map(({ own }) => own.title))
   const known = (row: ShownRow | undefined, copy?: ReadonlyMap<DataColumn, CopiedCell>): Known => {
-    const cells: Row['cells'] = {}
+    const cells: MatchableRow['cells'] = {}
     for (const column of columns) {
       const { words = '', sum } = copy?.get(column) ?? (row ? copyOf(row, column, typed) : {})
       cells[column] = sum?.toString() ?? comparable(typedForm(words, column, typed), column)
@@ -65,7 +65,7 @@ function knownRows(
       return title !== undefined && titles.has(typedForm(title.words, 'title', typed))
     }),
   )
-  const rows = rowsOf(linesOf(grid.groups))
+  const rows = actionableRows(gridLinesOf(grid.groups))
   const ids = new Set(rows.map(({ id }) => id))
   return [
     ...rows.map((row) => known(row, copies.get(row.id))),
@@ -91,12 +91,12 @@ function withoutRepeats(pasted: readonly Pasted[], byTitle: ReadonlyMap<string, 
 }
 
 function expectedRows(
-  { grid }: Command,
+  { grid }: TableCommand,
   named: readonly ShownRow[],
   count: number,
-  copied: Copied | null,
+  copied: CopiedCells | null,
 ): readonly ShownRow[] {
-  const all = rowsOf(linesOf(grid.groups))
+  const all = actionableRows(gridLinesOf(grid.groups))
   const { rows: selected } = grid.selection
   const sources = [
     named.length > 0 ? all.filter(({ id }) => copied?.get(id)?.has('title')) : [],
@@ -115,10 +115,10 @@ const isUnnamed = ({ own }: Pasted): boolean => own.title === '' || isTotalRow(o
 
 /** At the ＋ of `group` she means to add rows, so there only a title names an existing one. */
 export function matchSheet(
-  command: Command,
+  command: TableCommand,
   { rows: sheet, isExport }: Pick<TitledSheet, 'rows' | 'isExport'>,
   group: ShownGroup | null,
-  copied: Copied | null,
+  copied: CopiedCells | null,
 ): SheetMatch {
   const all = sheet.map(pastedRow)
   const known = knownRows(command, all, copied, isExport)

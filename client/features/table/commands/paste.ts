@@ -2,27 +2,28 @@
 import { messagesNow } from '../../../i18n/messages.ts'
 import { type DataColumn, isDataCell } from '../cursor.ts'
 import type { GridContext } from '../gridContext.ts'
-import { type Line, lineAt, linesOf } from '../lines.ts'
+import { type GridLine, lineAt, gridLinesOf } from '../lines.ts'
 import type { ShownRow } from '../rows.ts'
-import { type Copied, isAsCopied } from './cellValues.ts'
-import type { Sheet } from './clipboardFormats.ts'
+import { type CopiedCells, isAsCopied } from './cellValues.ts'
+import type { ClipboardSheet } from './clipboardFormats.ts'
 import { commandWords } from './messages.ts'
-import { type Command, Refused } from './runCommand.ts'
+import { type TableCommand, Refused } from './runCommand.ts'
 import { changedCells, setOperations } from './setCells.ts'
-import { checkWidth, columnNamed, unmerged, widthOf } from './sheetColumns.ts'
+import { checkWidth, columnNamed, unmerged, sheetWidth } from './sheetColumns.ts'
 
-export type RowLine = Line & { row: ShownRow }
+export type GridRowLine = GridLine & { row: ShownRow }
 
-const hasRow = (line: Line | undefined): line is RowLine => line?.row !== undefined && !line.row.isDeleted
+const hasRow = (line: GridLine | undefined): line is GridRowLine =>
+  line?.row !== undefined && !line.row.isDeleted
 
 /** A range has a row as often as the screen does, so that a copy fits where it came from. A ticked row is there once. */
-export function selectedLines({ groups, selection }: GridContext): RowLine[] {
+export function selectedLines({ groups, selection }: GridContext): GridRowLine[] {
   const { kind, rows, lines, cursor } = selection
   if (kind === 'rows') return rows.map(({ id }) => lineAt(groups, { group: '', row: id })).filter(hasRow)
   return (kind === 'range' ? lines : cursor ? [lineAt(groups, cursor)] : []).filter(hasRow)
 }
 
-function withoutHeadings(sheet: Sheet, columns: readonly DataColumn[]): Sheet {
+function withoutHeadings(sheet: ClipboardSheet, columns: readonly DataColumn[]): ClipboardSheet {
   const [first = [], ...rest] = sheet
   const isHeader = first.every((text) => columns.some((column) => columnNamed(text) === column))
   return isHeader && rest.length > 0 ? rest : sheet
@@ -32,7 +33,7 @@ function withoutHeadings(sheet: Sheet, columns: readonly DataColumn[]): Sheet {
 const sizeIn = (selected: number, pasted: number): number => (selected % pasted === 0 ? selected : pasted)
 
 /** `copied` is given if the cells may have come back from a spreadsheet. */
-export function pasteOver(command: Command, pasted: Sheet, copied: Copied | null): string {
+export function pasteOver(command: TableCommand, pasted: ClipboardSheet, copied: CopiedCells | null): string {
   const { grid, typed } = command
   const { selection, groups } = grid
   const words = messagesNow(commandWords)
@@ -41,18 +42,18 @@ export function pasteOver(command: Command, pasted: Sheet, copied: Copied | null
   const isTicked = selection.kind === 'rows'
   // Ticked rows have every column, so a single one goes into the active cell's.
   const chosen =
-    isTicked && widthOf(pasted) === 1 ? (isDataCell(cursor) ? [cursor.column] : []) : selection.columns
+    isTicked && sheetWidth(pasted) === 1 ? (isDataCell(cursor) ? [cursor.column] : []) : selection.columns
   const [left] = chosen
   const last = selected.at(-1)
   if (left === undefined || last === undefined) throw new Refused(words.noPlace)
-  const below = isTicked ? [] : linesOf(groups).slice(last.index + 1)
+  const below = isTicked ? [] : gridLinesOf(groups).slice(last.index + 1)
   const room = [...selected, ...below.filter(hasRow)]
   const shown = grid.columns.slice(grid.columns.indexOf(left))
   const sheet = withoutHeadings(pasted, shown)
   if (sheet.length > room.length) throw new Refused(words.tooLong(sheet.length, room.length))
   const lines = room.slice(0, sizeIn(selected.length, sheet.length))
   checkWidth(sheet, shown)
-  const width = widthOf(sheet)
+  const width = sheetWidth(sheet)
   const columns = shown.slice(0, isTicked ? width : sizeIn(chosen.length, width))
   const values = unmerged(sheet, columns)
   const differing = changedCells(

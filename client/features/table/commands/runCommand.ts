@@ -18,7 +18,7 @@ export class Refused extends Error {}
 /** `title` names the operation's row in a refusal. */
 export type RowOperation = { operation: Operation; title: string }
 
-export type Command = {
+export type TableCommand = {
   grid: GridContext
   /** The text as the editor has it now, to which the operations refer. */
   typed: TypedPlanState
@@ -29,7 +29,7 @@ export type Command = {
 }
 
 /** Runs a command, unless the user is a reader. The command returns what to announce, or throws `Refused`. */
-export type RunCommand = (command: (context: Command) => string) => void
+export type RunCommand = (command: (context: TableCommand) => string) => void
 
 function writeAll(editor: Editor, typed: TypedPlanState, operations: readonly RowOperation[]): void {
   const { change, refused } = write(
@@ -43,18 +43,18 @@ function writeAll(editor: Editor, typed: TypedPlanState, operations: readonly Ro
   applyToEditor(editor, change)
 }
 
-export function runCommand(drawn: () => GridContext, command: (context: Command) => string): void {
+export function runCommand(drawn: () => GridContext, command: (context: TableCommand) => string): void {
   const grid = drawn()
   const { editor, notices, cells } = grid
   const words = messagesNow(commandWords)
   const typed = editor && typedPlanOf(editor.state)
   if (!editor || !typed) return
-  const latest: Command['latest'] = (rows) =>
+  const latest: TableCommand['latest'] = (rows) =>
     grid.latest(rows).map((row, at) => {
       if (row === undefined) throw new Refused(words.refusals.gone(rows[at]?.cells.title ?? ''))
       return row
     })
-  const commit: Command['commit'] = (operations) => {
+  const commit: TableCommand['commit'] = (operations) => {
     if (operations.length > 0) writeAll(editor, typed, operations)
     flushSync(() => {
       if (cells.isOpen) cells.cancel()
@@ -73,4 +73,4 @@ export function runCommand(drawn: () => GridContext, command: (context: Command)
   }
 }
 
-export const refOf = ({ block, kind, index }: ShownRow): RowRef => ({ block, kind, index })
+export const rowRefOf = ({ block, kind, index }: ShownRow): RowRef => ({ block, kind, index })

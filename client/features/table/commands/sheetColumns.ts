@@ -6,22 +6,22 @@ import { TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { currentLanguage } from '../../../i18n/language.ts'
 import { messagesNow } from '../../../i18n/messages.ts'
 import { type DataColumn, dataColumns } from '../cursor.ts'
-import { linesOf, rowsOf } from '../lines.ts'
+import { gridLinesOf, actionableRows } from '../lines.ts'
 import type { ShownGroup, ShownRow } from '../rows.ts'
 import { newRowIn } from '../useCellEditing.tsx'
 import { typedForm } from './cellValues.ts'
-import type { Sheet } from './clipboardFormats.ts'
+import type { ClipboardSheet } from './clipboardFormats.ts'
 import { commandWords } from './messages.ts'
-import { type Command, Refused } from './runCommand.ts'
+import { type TableCommand, Refused } from './runCommand.ts'
 import { columnName } from './setCells.ts'
 
 /** A value is in its `typedForm`. */
 export type PastedValue = { column: DataColumn; value: string }
 /** `number` counts the pasted rows from 1. */
-export type SheetRow = { number: number; title: string; values: readonly PastedValue[] }
+export type PastedRow = { number: number; title: string; values: readonly PastedValue[] }
 
 export type TitledSheet = {
-  rows: SheetRow[]
+  rows: PastedRow[]
   /** It is laid out like the exported 任务分解表, whose budgets are only the figures that count. */
   isExport: boolean
   /** The headings of filled columns that the table does not have. */
@@ -38,20 +38,20 @@ export const LACKING: Record<ShownRow['kind'], readonly DataColumn[]> = {
 /** The unit in a heading: 经费（万元）. */
 const UNIT = /\s*[（(](.*)[）)]$/u
 
-export const widthOf = (sheet: Sheet): number => Math.max(0, ...sheet.map(({ length }) => length))
+export const sheetWidth = (sheet: ClipboardSheet): number => Math.max(0, ...sheet.map(({ length }) => length))
 
-export function checkWidth(sheet: Sheet, columns: readonly DataColumn[]): void {
-  const width = widthOf(sheet)
+export function checkWidth(sheet: ClipboardSheet, columns: readonly DataColumn[]): void {
+  const width = sheetWidth(sheet)
   if (width > columns.length) throw new Refused(messagesNow(commandWords).tooWide(width, columns.length))
 }
 
 /** A sheet may have only the columns that its kind of row has. A copy of the screen has blanks in the others. */
 function columnsFor(
-  sheet: Sheet,
+  sheet: ClipboardSheet,
   shown: readonly DataColumn[],
   own: readonly DataColumn[],
 ): readonly DataColumn[] {
-  if (own.length === shown.length || widthOf(sheet) > own.length) return shown
+  if (own.length === shown.length || sheetWidth(sheet) > own.length) return shown
   const under = (column: DataColumn): string[] => sheet.flatMap((row) => row[shown.indexOf(column)] || [])
   const times = under('time')
   const fitsScreen =
@@ -70,7 +70,7 @@ export function columnNamed(heading: string | null): DataColumn | undefined {
 }
 
 /** A merged time or owner holds for each of its rows. A merged sum is spent once. */
-export function unmerged(sheet: Sheet, columns: readonly (DataColumn | undefined)[]): string[][] {
+export function unmerged(sheet: ClipboardSheet, columns: readonly (DataColumn | undefined)[]): string[][] {
   const rows: string[][] = []
   const repeats = (at: number): boolean => columns[at] === 'time' || columns[at] === 'owners'
   for (const row of sheet)
@@ -79,14 +79,18 @@ export function unmerged(sheet: Sheet, columns: readonly (DataColumn | undefined
 }
 
 /** A lone 内容 is a heading only at the top, since it may be a title too. */
-function isHeader(row: Sheet[number], at: number, sheet: Sheet): boolean {
+function isHeader(row: ClipboardSheet[number], at: number, sheet: ClipboardSheet): boolean {
   const named = row.flatMap((text) => columnNamed(text) ?? [])
   return named.includes('title') && (named.length > 1 || (at === 0 && sheet.length > 1))
 }
 
 /** Reads the rows under these headings. Sorting may have moved the header itself among them. */
-function readRows({ typed }: Command, sheet: Sheet, header: Sheet[number]): TitledSheet {
-  const headings = Array.from({ length: widthOf([header, ...sheet]) }, (_, at) => header[at]?.trim() ?? '')
+function readRows(
+  { typed }: TableCommand,
+  sheet: ClipboardSheet,
+  header: ClipboardSheet[number],
+): TitledSheet {
+  const headings = Array.from({ length: sheetWidth([header, ...sheet]) }, (_, at) => header[at]?.trim() ?? '')
   const columns = headings.map(columnNamed).map((one, at, all) => (all.indexOf(one) === at ? one : undefined))
   const serial = headings.findIndex((text) => Object.values(PRINTED_WORDS).some((own) => own.number === text))
   const [, unit = ''] = UNIT.exec(headings[columns.indexOf('budget')] ?? '') ?? []
@@ -124,16 +128,20 @@ function readRows({ typed }: Command, sheet: Sheet, header: Sheet[number]): Titl
  * Null if the sheet has no titles. It has them under a heading, in a column that names the table's rows, or where it is
  * pasted at a title or at the ＋ of `group`.
  */
-export function titledSheet(command: Command, sheet: Sheet, group: ShownGroup | null): TitledSheet | null {
+export function titledSheet(
+  command: TableCommand,
+  sheet: ClipboardSheet,
+  group: ShownGroup | null,
+): TitledSheet | null {
   const { grid, typed } = command
   const header = sheet.find(isHeader)
   if (header) return readRows(command, sheet, header)
-  const rows = rowsOf(linesOf(grid.groups))
+  const rows = actionableRows(gridLinesOf(grid.groups))
   const byTitle = new Map(rows.map((row) => [typedForm(row.cells.title, 'title', typed), row]))
   const namedIn = (at: number): ShownRow[] =>
     sheet.flatMap((texts) => (texts[at] && byTitle.get(typedForm(texts[at], 'title', typed))) || [])
   const named = namedIn(0)
-  const width = widthOf(sheet)
+  const width = sheetWidth(sheet)
   const isNumbered = sheet.some(([first]) => Number(first) > 0)
   if (named.length === 0 && isNumbered && namedIn(1).length > 0) {
     const exported = dataColumns(rows.some(({ cells }) => cells.target !== '')).map(columnName)

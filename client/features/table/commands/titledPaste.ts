@@ -3,15 +3,22 @@ import { ceilingOf } from '#shared/plan/plan.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
 import { messagesNow } from '../../../i18n/messages.ts'
 import { openEntry } from '../../fieldEditor/openEntry.ts'
-import { linesOf, rowsOf } from '../lines.ts'
+import { gridLinesOf, actionableRows } from '../lines.ts'
 import type { ShownGroup, ShownRow } from '../rows.ts'
 import { newRowIn } from '../useCellEditing.tsx'
-import { type CellValue, type Copied, exportedTitle, isAsCopied, isSameValue, wordsIn } from './cellValues.ts'
+import {
+  type CellAssignment,
+  type CopiedCells,
+  exportedTitle,
+  isAsCopied,
+  matchesCopiedCell,
+  shownCellWords,
+} from './cellValues.ts'
 import { type MatchedRow, matchSheet, type SheetMatch } from './matchSheet.ts'
 import { commandWords } from './messages.ts'
-import { type Command, Refused, type RowOperation } from './runCommand.ts'
+import { type TableCommand, Refused, type RowOperation } from './runCommand.ts'
 import { changedCells, changesOfCells, columnName, setOperations, valueCheck } from './setCells.ts'
-import { LACKING, type SheetRow, type TitledSheet } from './sheetColumns.ts'
+import { LACKING, type PastedRow, type TitledSheet } from './sheetColumns.ts'
 
 /** It holds the rows as they were when she pasted, so the preview stands still while colleagues edit. */
 export type TitledPaste = SheetMatch &
@@ -22,27 +29,27 @@ export type TitledPaste = SheetMatch &
     /** The group at whose ＋ she pasted. */
     group: ShownGroup | null
     /** Given if the cells may have come back from a spreadsheet. */
-    copied: Copied | null
+    copied: CopiedCells | null
   }
 
 export type PasteEffect = {
-  changed: CellValue[]
+  changed: CellAssignment[]
   /** The number of cells that come back as they were copied, and have newer words in the table. */
   kept: number
-  added: SheetRow[]
+  added: PastedRow[]
   leftOut: ShownRow[]
 }
 
 export function preparePaste(
-  command: Command,
+  command: TableCommand,
   { rows, ...sheet }: TitledSheet,
   group: ShownGroup | null,
-  copied: Copied | null,
+  copied: CopiedCells | null,
   isOwn: boolean,
 ): TitledPaste {
   if (rows.length === 0) throw new Refused(messagesNow(commandWords).noCells)
   const { typed, grid } = command
-  const table = rowsOf(linesOf(grid.groups))
+  const table = actionableRows(gridLinesOf(grid.groups))
   const match = matchSheet(command, { ...sheet, rows }, group, copied)
   const paste = { ...sheet, ...match, typed, table, group, copied: isOwn ? null : copied }
   // No answer in the preview would mend a value in the wrong column.
@@ -57,11 +64,11 @@ export function preparePaste(
  * An export has only the figure that counts: 200 for 约200元, and nothing for 300元/人. Its times may have a comma, and
  * its titles may be short.
  */
-function isAsExported({ row, column, value }: CellValue, typed: TypedPlanState): boolean {
+function isAsExported({ row, column, value }: CellAssignment, typed: TypedPlanState): boolean {
   const { cost, cells } = row
   if (column === 'title') return value === exportedTitle(row, typed)
   if (column === 'time')
-    return isSameValue(value, { words: `${cells.time}, ${cells.frequency}` }, column, typed)
+    return matchesCopiedCell(value, { words: `${cells.time}, ${cells.frequency}` }, column, typed)
   return column === 'budget' && Number(value) === (cost ? ceilingOf(cost) : 0) && (value !== '') === !!cost
 }
 
@@ -82,8 +89,8 @@ export function effectOf(paste: TitledPaste): PasteEffect {
 }
 
 /** A value that she did not copy from here may be a colleague's, and newer than her sheet. */
-function replacesUnseen({ row, column }: CellValue, { copied }: TitledPaste): boolean {
-  return wordsIn(row, column) !== (copied?.get(row.id)?.get(column)?.words ?? '')
+function replacesUnseen({ row, column }: CellAssignment, { copied }: TitledPaste): boolean {
+  return shownCellWords(row, column) !== (copied?.get(row.id)?.get(column)?.words ?? '')
 }
 
 /**
@@ -104,7 +111,7 @@ export function needsPreview(paste: TitledPaste): boolean {
  * The group whose kind a new row takes. Away from a ＋, a row with a target is a goal. One with only a sum is a cost
  * if the nearest row above it in the sheet is.
  */
-export function groupOfNew({ group, rows }: TitledPaste, { number, values }: SheetRow): ShownGroup {
+export function groupOfNew({ group, rows }: TitledPaste, { number, values }: PastedRow): ShownGroup {
   if (group) return group
   const filled = values.filter(({ value }) => value !== '').map(({ column }) => column)
   const known = rows.flatMap(({ to, ...own }) => (typeof to === 'string' ? [] : { ...own, kind: to.kind }))
@@ -119,8 +126,8 @@ export function groupOfNew({ group, rows }: TitledPaste, { number, values }: She
 
 /** A row takes its group's month or owner, unless it names its own. */
 function addOperation(
-  { typed }: Command,
-  { number, title, values }: SheetRow,
+  { typed }: TableCommand,
+  { number, title, values }: PastedRow,
   group: ShownGroup,
 ): RowOperation {
   const words = messagesNow(commandWords)
@@ -151,22 +158,22 @@ function addOperation(
 }
 
 /** Writes the paste as one undo step. A cell that a colleague has edited since she pasted keeps that edit. */
-export function writePaste(command: Command, paste: TitledPaste): string {
+export function writePaste(command: TableCommand, paste: TitledPaste): string {
   const words = messagesNow(commandWords)
   const { changed: wanted, kept: keptBefore, added } = effectOf(paste)
   const latest = command.latest(wanted.map(({ row }) => row))
   const changed = wanted.filter(
-    ({ row, column }, at) => wordsIn(row, column) === wordsIn(latest[at] ?? row, column),
+    ({ row, column }, at) => shownCellWords(row, column) === shownCellWords(latest[at] ?? row, column),
   )
   const check = valueCheck(command)
   for (const { title, values } of added) for (const { column, value } of values) check(title, column, value)
-  const before = new Set(linesOf(command.grid.groups).map(({ place }) => place.row))
+  const before = new Set(gridLinesOf(command.grid.groups).map(({ place }) => place.row))
   const { groups, columns, selection } = command.commit([
     ...setOperations(command, changed),
     ...added.map((row) => addOperation(command, row, groupOfNew(paste, row))),
   ])
   const reached = new Set(paste.rows.flatMap(({ to }) => (typeof to === 'string' ? [] : to.id)))
-  const lines = linesOf(groups).filter(({ row }) => row && (reached.has(row.id) || !before.has(row.id)))
+  const lines = gridLinesOf(groups).filter(({ row }) => row && (reached.has(row.id) || !before.has(row.id)))
   selection.selectCells(
     lines.map(({ place }) => place),
     columns,

@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useEffectEvent, useRef } from 'react'
-import { MAX_CELLS } from '../../../editor/paste/visibleHtml.ts'
+import { MAX_PASTED_CELLS } from '../../../editor/paste/visibleHtml.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { isDataCell } from '../cursor.ts'
 import type { GridContext } from '../gridContext.ts'
-import { type Copied, copyOf, typedForm } from './cellValues.ts'
+import { type CopiedCells, copyOf, typedForm } from './cellValues.ts'
 import { readClipboard, writeClipboard } from './clipboardFormats.ts'
 import { commandWords } from './messages.ts'
 import { pasteOver, selectedLines } from './paste.ts'
@@ -23,7 +23,7 @@ const EVENTS = ['copy', 'cut', 'paste', 'beforecopy', 'beforecut', 'beforepaste'
 export function useClipboard(grid: GridContext, run: RunCommand, remove: () => void): ReactNode {
   const { typed, selection, cells, notices } = grid
   const words = useMessages(commandWords)
-  const copied = useRef<Copied | null>(null)
+  const copied = useRef<CopiedCells | null>(null)
   const titled = useTitledPaste(grid, run, () => {
     copied.current = null
   })
@@ -60,7 +60,7 @@ export function useClipboard(grid: GridContext, run: RunCommand, remove: () => v
       return
     }
     run((command) => {
-      if (pasted === null) throw new Refused(words.tooMany(MAX_CELLS))
+      if (pasted === null) throw new Refused(words.tooMany(MAX_PASTED_CELLS))
       if (only === undefined) throw new Refused(words.noCells)
       const { sheet, isOwn } = pasted
       const addingTo = isOnAdd && group ? group : null

@@ -7,7 +7,7 @@ import { Button } from '../../../ui/Button.tsx'
 import { Menu, MenuItem, MenuSeparator } from '../../../ui/Menu.tsx'
 import { cursorAt } from '../cursor.ts'
 import type { GridContext, GridHandlers } from '../gridContext.ts'
-import type { Line } from '../lines.ts'
+import type { GridLine } from '../lines.ts'
 import { commandWords } from './messages.ts'
 import { RowAnswers } from './RowAnswers.tsx'
 import { runCommand, type RunCommand } from './runCommand.ts'
@@ -19,7 +19,7 @@ import { useReordering } from './useReordering.ts'
 export type Commands = {
   handlers: GridHandlers
   /** For the ⋯ menu of a row. */
-  menuItems: (line: Line, onSum: (sum: Sum) => void) => ReactNode
+  menuItems: (line: GridLine, onSum: (sum: Sum) => void) => ReactNode
   /** For the bar of the ticked rows. */
   barButtons: ReactNode
   dialog: ReactNode
@@ -56,7 +56,7 @@ export function useCommands(grid: GridContext): Commands {
     event.preventDefault()
   }
 
-  const menuItems = ({ group: own, row }: Line, onSum: (sum: Sum) => void): ReactNode =>
+  const menuItems = ({ group: own, row }: GridLine, onSum: (sum: Sum) => void): ReactNode =>
     editor &&
     row && (
       <>

@@ -10,10 +10,10 @@ import { Dialog } from '../../../ui/Dialog.tsx'
 import { usePlanLang } from '../../../ui/planLang.ts'
 import { isDataCell } from '../cursor.ts'
 import type { GridContext } from '../gridContext.ts'
-import { lineAt, linesOf } from '../lines.ts'
-import { rowsByBlock, type ShownRow, tableOf, withCosts } from '../rows.ts'
+import { lineAt, gridLinesOf } from '../lines.ts'
+import { rowsByBlock, type ShownRow, taskTableOfState, withCosts } from '../rows.ts'
 import { commandWords } from './messages.ts'
-import { type Command, refOf, type RunCommand } from './runCommand.ts'
+import { type TableCommand, rowRefOf, type RunCommand } from './runCommand.ts'
 
 /** `inText` are those of the rows that are not simply a line. `lost` are other rows that would go with the words. */
 type Question = { rows: readonly ShownRow[]; inText: readonly ShownRow[]; lost: string[]; canKeep: boolean }
@@ -27,7 +27,7 @@ const MAX_QUOTES = 5
 /** Puts the cursor on the row that takes the place of the first deleted one, or else on the last row. */
 function moveOn(before: GridContext, after: GridContext, deleted: ReadonlySet<string>): void {
   const { cursor } = before.selection
-  const lines = linesOf(before.groups)
+  const lines = gridLinesOf(before.groups)
   const first = lines.findIndex(({ place }) => deleted.has(place.row))
   const next = [...lines.slice(first), ...lines.slice(0, first).reverse()].find(
     ({ row, place }) => row && !deleted.has(row.id) && lineAt(after.groups, place),
@@ -45,9 +45,9 @@ function lostWith(typed: TypedPlanState, rows: readonly ShownRow[]): string[] {
     rows.flatMap(({ block }) => rowsByBlock(typed)(block)).filter(({ key }) => !own.has(key)),
   )
   if (others.size === 0) return []
-  const operations = rows.map((row) => ({ type: 'delete' as const, entry: refOf(row) }))
+  const operations = rows.map((row) => ({ type: 'delete' as const, entry: rowRefOf(row) }))
   const after = readText(applyToText(typed, write(typed, operations, newBlockId).change))
-  const left = Map.groupBy(withCosts(tableOf(after)), ({ block }) => block)
+  const left = Map.groupBy(withCosts(taskTableOfState(after)), ({ block }) => block)
   return [...Map.groupBy(others, ({ block, kind }) => `${block} ${kind}`).values()].flatMap((alike) => {
     const now = alike
       .slice(0, 1)
@@ -68,10 +68,14 @@ export function useDeleting(
   const [question, setQuestion] = useState<Question | null>(null)
   if (question !== null && grid.editor === null) setQuestion(null)
 
-  const remove = ({ grid: before, latest, commit }: Command, shown: readonly ShownRow[], type: Removal) => {
+  const remove = (
+    { grid: before, latest, commit }: TableCommand,
+    shown: readonly ShownRow[],
+    type: Removal,
+  ) => {
     const rows = latest(shown)
     const after = commit(
-      rows.map((row) => ({ title: row.cells.title, operation: { type, entry: refOf(row) } })),
+      rows.map((row) => ({ title: row.cells.title, operation: { type, entry: rowRefOf(row) } })),
     )
     moveOn(before, after, new Set(rows.map(({ id }) => id)))
     return words[type === 'drop' ? 'dropped' : 'deleted'](rows.length)
@@ -81,7 +85,7 @@ export function useDeleting(
     run((command) => {
       const { typed, latest } = command
       const rows = latest(shown)
-      const inText = rows.filter((row) => isInRunningText(typed, refOf(row)))
+      const inText = rows.filter((row) => isInRunningText(typed, rowRefOf(row)))
       if (inText.length === 0) return remove(command, shown, 'delete')
       setQuestion({ rows, inText, lost: lostWith(typed, rows), canKeep: !typed.isWordsOnly })
       return ''

@@ -2,10 +2,10 @@ import { type DragEvent, useRef } from 'react'
 import type { Reorder } from '#shared/writing/operations.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import type { GridContext, GridHandlers } from '../gridContext.ts'
-import { type Line, lineAt } from '../lines.ts'
+import { type GridLine, lineAt } from '../lines.ts'
 import type { ShownGroup, ShownRow } from '../rows.ts'
 import { commandWords } from './messages.ts'
-import { Refused, refOf, type RunCommand } from './runCommand.ts'
+import { Refused, rowRefOf, type RunCommand } from './runCommand.ts'
 
 type Target = { place: Reorder['place']; other: ShownRow }
 type Dragged = { group: string; rows: readonly ShownRow[] }
@@ -28,7 +28,7 @@ export function useReordering({ groups, selection }: GridContext, run: RunComman
       const after = commit(
         (place === 'before' ? moved : moved.toReversed()).map((row) => ({
           title: row.cells.title,
-          operation: { type: 'reorder', entry: refOf(row), place, other: refOf(anchor) },
+          operation: { type: 'reorder', entry: rowRefOf(row), place, other: rowRefOf(anchor) },
         })),
       )
       const line = lineAt(after.groups, { group, row: rows[0]?.id ?? '' })
@@ -51,7 +51,7 @@ export function useReordering({ groups, selection }: GridContext, run: RunComman
     })
   }
 
-  const lineUnder = ({ target }: DragEvent): (Line & { element: HTMLElement }) | undefined => {
+  const lineUnder = ({ target }: DragEvent): (GridLine & { element: HTMLElement }) | undefined => {
     const element = target instanceof Element ? target.closest<HTMLElement>('.task-row') : null
     const group = element?.closest<HTMLElement>('[data-group]')?.dataset['group'] ?? ''
     const line = element && lineAt(groups, { group, row: element.dataset['row'] ?? '' })

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { GridContext } from '../gridContext.ts'
 import { PastePreview } from './PastePreview.tsx'
-import { type Command, Refused, type RunCommand } from './runCommand.ts'
+import { type TableCommand, Refused, type RunCommand } from './runCommand.ts'
 import { needsPreview, type TitledPaste, writePaste } from './titledPaste.ts'
 
 /** `refusal` is why the last attempt changed nothing. */
@@ -13,16 +13,16 @@ export function useTitledPaste(
   grid: GridContext,
   run: RunCommand,
   onWritten: () => void,
-): { start: (command: Command, paste: TitledPaste) => string; preview: ReactNode } {
+): { start: (command: TableCommand, paste: TitledPaste) => string; preview: ReactNode } {
   const [pending, setPending] = useState<Pending | null>(null)
   if (pending !== null && grid.editor === null) setPending(null)
 
-  const write = (command: Command, paste: TitledPaste): string => {
+  const write = (command: TableCommand, paste: TitledPaste): string => {
     const status = writePaste(command, paste)
     onWritten()
     return status
   }
-  const start = (command: Command, paste: TitledPaste): string => {
+  const start = (command: TableCommand, paste: TitledPaste): string => {
     if (!needsPreview(paste)) return write(command, paste)
     // The preview takes the focus, which would save an open cell.
     if (grid.cells.isOpen) flushSync(grid.cells.cancel)
@@ -61,7 +61,7 @@ export function useTitledPaste(
 }
 
 /** Asks about the rows that were deleted while the preview was open. */
-function withoutGone(paste: TitledPaste, { grid }: Command): TitledPaste {
+function withoutGone(paste: TitledPaste, { grid }: TableCommand): TitledPaste {
   const latest = grid.latest(paste.table)
   const table = paste.table.filter((_, at) => latest[at] !== undefined)
   const left = new Set(table)

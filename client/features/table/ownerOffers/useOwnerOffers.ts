@@ -10,12 +10,15 @@ import { cursorAt } from '../cursor.ts'
 import type { GridContext, GridHandlers } from '../gridContext.ts'
 import { lineAt } from '../lines.ts'
 import type { NotesByRow } from '../rowNotes.ts'
-import { type ShownRow, tableOf } from '../rows.ts'
+import { type ShownRow, taskTableOfState } from '../rows.ts'
 import { offerWords } from './messages.ts'
 
 function offersIn(typed: TypedPlanState, members: readonly string[]): NotesByRow {
   const { plan, text, front } = typed
-  const offers = ownerOffers(plan, text.blocks, tableOf(typed).rows, { members, decisions: front.decisions })
+  const offers = ownerOffers(plan, text.blocks, taskTableOfState(typed).rows, {
+    members,
+    decisions: front.decisions,
+  })
   return new Map(
     Array.from(offers, ([key, names]) => [key, { offeredOwner: names.join(separatorFor(names.join(''))) }]),
   )

@@ -6,9 +6,9 @@ import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { usePaged } from '../../../ui/usePaged.tsx'
-import { tableOf } from '../rows.ts'
+import { taskTableOfState } from '../rows.ts'
 import { LineWords } from './LineWords.tsx'
-import { reviewWords } from './messages.ts'
+import { tableQuestionWords } from './messages.ts'
 
 type Props = {
   typed: TypedPlanState
@@ -19,10 +19,10 @@ type Props = {
 
 /** The folded list of subtotals, and of the sums that a member left out. */
 export function SettledSums({ typed, onGo, onMenu }: Props): ReactNode {
-  const words = useMessages(reviewWords)
+  const words = useMessages(tableQuestionWords)
   const id = useId()
   const [isOpen, setOpen] = useState(false)
-  const lines = settledSums(typed, tableOf(typed))
+  const lines = settledSums(typed, taskTableOfState(typed))
   const { shown, moreButton } = usePaged(lines)
   if (lines.length === 0) return null
   return (

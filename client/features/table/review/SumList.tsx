@@ -12,8 +12,8 @@ import type { GridContext } from '../gridContext.ts'
 import { buttonsOf, pressAnswer } from './answers.ts'
 import { LineWords } from './LineWords.tsx'
 import { type ListedLine, listedLines } from './listedLines.ts'
-import { reviewWords } from './messages.ts'
-import { questionText } from './questionText.ts'
+import { tableQuestionWords } from './messages.ts'
+import { questionPrompt } from './questionPrompt.ts'
 import { SettledSums } from './SettledSums.tsx'
 import './review.css'
 
@@ -38,7 +38,7 @@ export const focusedLine = (root: HTMLElement | null): number =>
 
 export function SumList({ grid, root, onGo }: Props): ReactNode {
   const { editor, typed, selection } = grid
-  const words = useMessages(reviewWords)
+  const words = useMessages(tableQuestionWords)
   const lang = usePlanLang()
   const id = useId()
   const lines = listedLines(typed)
@@ -143,7 +143,7 @@ export function SumList({ grid, root, onGo }: Props): ReactNode {
                   <li className="leftover">
                     <div className="leftover-words">
                       <LineWords sums={questions} id={id + index} onGo={onGo} />
-                      {[...new Set(questions.map(questionText))].filter(Boolean).map((note) => (
+                      {[...new Set(questions.map(questionPrompt))].filter(Boolean).map((note) => (
                         <small key={note} className="text-warn">
                           {note}
                         </small>

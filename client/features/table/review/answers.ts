@@ -1,9 +1,14 @@
 /** The buttons of a question, in a row or in the list. Each is one undo step. A sum also has the sum menu. */
 import type { Editor } from '@tiptap/core'
-import type { Answer, QuestionOf } from '#shared/questions/question.ts'
+import type { QuestionAnswer, QuestionOf } from '#shared/questions/question.ts'
 import { doubtedField } from '#shared/reading/reader/entries.ts'
 import { applyToEditor } from '../../../editor/commands/write.ts'
-import { FIX_FIELDS, type FixField, LABELLED_AS, requestFix } from '../../../editor/readings/fixRequest.ts'
+import {
+  FIX_FIELDS,
+  type CorrectableField,
+  LABELLED_AS,
+  requestFix,
+} from '../../../editor/readings/fixRequest.ts'
 import { messagesNow } from '../../../i18n/messages.ts'
 import { readingWords } from '../../../i18n/readings.ts'
 import { sumText } from '../../fieldEditor/readingText.ts'
@@ -11,7 +16,7 @@ import { commandWords } from '../commands/messages.ts'
 import { Refused, runCommand } from '../commands/runCommand.ts'
 import type { GridContext } from '../gridContext.ts'
 import { type Asked, askedIn } from './asked.ts'
-import { reviewWords } from './messages.ts'
+import { tableQuestionWords } from './messages.ts'
 import { isAsWritten, noteLostDash, writeChoice } from './writeChoice.ts'
 
 export type AnswerButton = {
@@ -19,11 +24,11 @@ export type AnswerButton = {
   label: string
   /** It stores a decision, which a suggestion cannot carry. */
   isDecision: boolean
-  effect: Answer | ((editor: Editor, anchor: HTMLElement) => void)
+  effect: QuestionAnswer | ((editor: Editor, anchor: HTMLElement) => void)
 }
 
-function labelOf({ name, words = '' }: Answer, question: Asked): string {
-  const own = messagesNow(reviewWords)
+function labelOf({ name, words = '' }: QuestionAnswer, question: Asked): string {
+  const own = messagesNow(tableQuestionWords)
   if (name === 'drop') return messagesNow(commandWords).keepWords
   if (name === 'rewrite') return words
   // A balance line at 0 may turn from a rest into an excess, whose sum is another.
@@ -32,7 +37,7 @@ function labelOf({ name, words = '' }: Answer, question: Asked): string {
 }
 
 /** The field of the form that settles a doubt. */
-function fieldOf({ entry, choices }: QuestionOf<'doubt'>): FixField | null {
+function fieldOf({ entry, choices }: QuestionOf<'doubt'>): CorrectableField | null {
   if (choices?.kind === 'amount') return 'amount'
   const name = doubtedField(entry)
   return FIX_FIELDS.find((field) => LABELLED_AS[field] === name) ?? ('metric' in entry ? 'figure' : null)
@@ -65,14 +70,14 @@ export function buttonsOf(question: Asked): AnswerButton[] {
     noteLostDash(editor, question.entry)
     requestFix(anchor, question.ref, fieldOf(question))
   }
-  const form = { label: messagesNow(reviewWords).correct, isDecision: false, effect: openForm }
+  const form = { label: messagesNow(tableQuestionWords).correct, isDecision: false, effect: openForm }
   return [...choiceButtons(question), ...buttons, form]
 }
 
 /** Gives the answer with this label, unless a colleague's edit has changed the question since it was drawn. */
 export function pressAnswer(grid: GridContext, shown: Asked, label: string, anchor: HTMLElement): void {
   const { editor } = grid
-  const words = messagesNow(reviewWords)
+  const words = messagesNow(tableQuestionWords)
   runCommand(
     () => grid,
     ({ typed, commit }) => {

@@ -1,19 +1,20 @@
 /** The open questions as the table shows them: each in the row that has its words, or in the list of sums. */
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import type { Answer, Question } from '#shared/questions/question.ts'
+import type { QuestionAnswer, Question } from '#shared/questions/question.ts'
 import { answersTo, openQuestions } from '#shared/questions/questions.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
-import { tableOf } from '../rows.ts'
+import { taskTableOfState } from '../rows.ts'
 
-export type Asked = Question & { key: string; answers: readonly Answer[] }
+export type Asked = Question & { key: string; answers: readonly QuestionAnswer[] }
 
 /** An edit of a question's words changes its key, so an answer never reaches words that she has not seen. */
-export const keyOf = ({ kind, block, start, quote }: Question): string => `${kind} ${block} ${start} ${quote}`
+export const questionKey = ({ kind, block, start, quote }: Question): string =>
+  `${kind} ${block} ${start} ${quote}`
 
 export const askedIn = memoizeWeak((typed: TypedPlanState): Asked[] =>
-  openQuestions(typed, tableOf(typed)).map((question) => ({
+  openQuestions(typed, taskTableOfState(typed)).map((question) => ({
     ...question,
-    key: keyOf(question),
+    key: questionKey(question),
     answers: answersTo(question, typed),
   })),
 )
@@ -33,7 +34,7 @@ function reused(entry: object | undefined, questions: Asked[]): Asked[] {
 /** The open questions of each row. */
 export const questionNotes = memoizeWeak(
   (typed: TypedPlanState): ReadonlyMap<string, { questions: Asked[] }> => {
-    const entries = new Map(tableOf(typed).rows.map(({ key, entry }) => [key, entry]))
+    const entries = new Map(taskTableOfState(typed).rows.map(({ key, entry }) => [key, entry]))
     const byRow = Map.groupBy(askedIn(typed), ({ row }) => row)
     return new Map(
       [...byRow].flatMap(([key, questions]) =>

@@ -6,7 +6,7 @@ import type { SumPlace } from '#shared/questions/question.ts'
 import { sectionSums } from '#shared/writing/costs/sectionSums.ts'
 import { sumsOfBlock } from '#shared/writing/costs/sums.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
-import { lineOf } from '../../answers/giveAnswer.ts'
+import { blocksOfLine } from '../../answers/giveAnswer.ts'
 import { type Asked, askedIn } from './asked.ts'
 
 export type ListedLine = {
@@ -25,7 +25,7 @@ export const listedLines = memoizeWeak((typed: TypedPlanState): ListedLine[] => 
     const inStep = section && own.length > 1 ? sectionSums(typed, section.block)?.sums : undefined
     const places = new Set(inStep?.map(({ sum }) => placeOf(sum)))
     const hasStep = own.filter((one) => one.kind === 'sum' && places.has(placeOf(one))).length > 1
-    const byLine = Map.groupBy(own, ({ block }) => lineOf(typed, block)[0]?.id ?? block)
+    const byLine = Map.groupBy(own, ({ block }) => blocksOfLine(typed, block)[0]?.id ?? block)
     return [...byLine].map(([key, questions], at) => ({
       key,
       questions,

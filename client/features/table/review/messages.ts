@@ -4,7 +4,7 @@ import { messages } from '../../../i18n/messages.ts'
 const withoutBound = (sum: string): string => sum.replace(/^(?:[a-z]+ )+(?=\p{Sc})/iu, '')
 
 /** The questions of the task table and their answers, in its rows and in the list below them. */
-export const reviewWords = messages({
+export const tableQuestionWords = messages({
   'zh-Hans': {
     correct: '更正…',
     keepRow: '列入任务表',

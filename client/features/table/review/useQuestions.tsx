@@ -3,11 +3,11 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import type { Question } from '#shared/questions/question.ts'
 import { type TableTarget, tableTarget } from '../../check/tableTarget.ts'
-import type { Column } from '../cursor.ts'
+import type { CursorColumn } from '../cursor.ts'
 import type { GridContext } from '../gridContext.ts'
-import { type Line, lineAt, linesOf } from '../lines.ts'
+import { type GridLine, lineAt, gridLinesOf } from '../lines.ts'
 import type { NotesByRow } from '../rowNotes.ts'
-import { askedIn, keyOf, questionNotes } from './asked.ts'
+import { askedIn, questionKey, questionNotes } from './asked.ts'
 import { listedLines } from './listedLines.ts'
 import { focusedLine, focusLine, SumList } from './SumList.tsx'
 
@@ -42,7 +42,7 @@ export function useQuestions(
     button?.closest('.task-money')?.scrollIntoView({ block: 'center' })
     return button != null
   }
-  const focusRow = (line: Line | undefined, column: Column = 'title'): boolean => {
+  const focusRow = (line: GridLine | undefined, column: CursorColumn = 'title'): boolean => {
     if (line) selection.moveTo({ ...line.place, column })
     return line !== undefined
   }
@@ -51,7 +51,7 @@ export function useQuestions(
     index >= 0 && (focusLine(root.current, index) || focusLine(root.current, 0))
   const focusNext = (): boolean => {
     const keys = new Set(questions.map(({ row }) => row))
-    const asked = linesOf(groups).filter(({ row }) => row && keys.has(row.key))
+    const asked = gridLinesOf(groups).filter(({ row }) => row && keys.has(row.key))
     const inList = focusedLine(root.current)
     const fromStart = (): boolean => focusRow(asked[0]) || focusListed(0)
     // The round goes through the rows, the list and the question in the head.
@@ -65,25 +65,25 @@ export function useQuestions(
       focusRow(asked[0])
     )
   }
-  const focusKey = (key: string): boolean => focusRow(linesOf(groups).find(({ row }) => row?.key === key))
+  const focusKey = (key: string): boolean => focusRow(gridLinesOf(groups).find(({ row }) => row?.key === key))
   const focusQuestion = (question: Question | undefined): boolean => {
     if (question === undefined) return false
     if (question.kind === 'combination') return focusHead(MONEY_ANSWER)
     if (question.row !== null) return focusKey(question.row)
-    const key = keyOf(question)
+    const key = questionKey(question)
     return focusListed(listedLines(typed).findIndex((line) => line.questions.some((one) => one.key === key)))
   }
   const focusTarget = (target: TableTarget): boolean => {
     if (target.kind === 'question') return focusQuestion(target.question)
     if (target.kind === 'row') return focusKey(target.row)
     if (target.kind === 'cell') {
-      const own = linesOf(groups).filter(({ row }) => row?.block === target.block)
+      const own = gridLinesOf(groups).filter(({ row }) => row?.block === target.block)
       return focusRow(own.find(({ row }) => row?.entry?.quote === target.quote) ?? own[0], target.column)
     }
     return target.kind === 'total' ? focusHead('.task-total button') : target.kind === 'next' && focusNext()
   }
   const goTo = (target: TableTarget): void => {
-    if (!focusTarget(target) && !focusRow(linesOf(groups)[0])) focusListed(0)
+    if (!focusTarget(target) && !focusRow(gridLinesOf(groups)[0])) focusListed(0)
   }
 
   const request = useSyncExternalStore(tableTarget.subscribe, tableTarget.get)

@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect } from 'react'
 import { Loading } from '../../../ui/Loading.tsx'
-import { arrive } from './move.ts'
+import { arriveAtHttps } from './move.ts'
 
 export default function HttpsArrival(): ReactNode {
-  useEffect(() => void arrive(), [])
+  useEffect(() => void arriveAtHttps(), [])
   return <Loading className="card-page" />
 }

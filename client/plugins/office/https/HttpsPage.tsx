@@ -17,14 +17,14 @@ import { InstallSteps } from './InstallSteps.tsx'
 import { noteWords } from './messages/note.ts'
 import { pageWords } from './messages/page.ts'
 import {
-  type Addresses,
+  type AddressPair,
   checkReadiness,
   isCertificateTrusted,
   loadOffer,
   MoveFailure,
   moveToHttps,
   ownAddresses,
-  type Readiness,
+  type HttpsReadiness,
   setLastMove,
 } from './move.ts'
 import './https.css'
@@ -32,9 +32,9 @@ import './https.css'
 /** `local`: the server's own computer, at an address that needs no certificate. */
 type Standing =
   | { kind: 'local' | 'arrived' | 'untrusted' }
-  | (Readiness & { addresses: Addresses; me: Me | null })
+  | (HttpsReadiness & { addresses: AddressPair; me: Me | null })
 
-async function standingAt(addresses: Addresses | undefined): Promise<Standing> {
+async function standingAt(addresses: AddressPair | undefined): Promise<Standing> {
   if (addresses === undefined) return { kind: isSecureContext ? 'local' : 'untrusted' }
   if (location.origin === addresses.https)
     return { kind: (await isCertificateTrusted()) ? 'arrived' : 'untrusted' }

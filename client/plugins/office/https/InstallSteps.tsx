@@ -5,7 +5,7 @@ import { httpsApi } from '#shared/plugins/office/routes.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Tabs } from '../../../ui/Tabs.tsx'
-import { Fingerprint } from './Fingerprint.tsx'
+import { CertificateFingerprint } from './CertificateFingerprint.tsx'
 import { pageWords } from './messages/page.ts'
 
 const SYSTEMS = ['windows', 'linux', 'android', 'iphone'] as const
@@ -49,7 +49,7 @@ export function InstallSteps({ offer }: { offer: HttpsOffer }): ReactNode {
         <Button onClick={() => location.assign('/https')}>{words.checkAgain}</Button>
       </div>
       <p>{words.compare}</p>
-      <Fingerprint offer={offer} />
+      <CertificateFingerprint offer={offer} />
       <details>
         <summary>{words.trouble}</summary>
         <p>{words.troubleText(offer.addresses[0]?.https ?? '')}</p>

@@ -5,19 +5,19 @@ import type { HttpsOffer } from '#shared/wire/https.ts'
 import { routeUrl } from '#shared/wire/route.ts'
 import { httpsApi } from '#shared/plugins/office/routes.ts'
 import { call } from '../../../api/call.ts'
-import { ApiError } from '../../../api/errors.ts'
-import { parseJson, request } from '../../../api/request.ts'
-import { accountsOf } from '../../../sync/account/accounts.ts'
+import { ResponseError } from '../../../api/errors.ts'
+import { parseJsonBytes, request } from '../../../api/request.ts'
+import { signedInAccounts } from '../../../sync/account/accounts.ts'
 import { hasUnsavedForms, type Holding, unsentWork } from '../../../sync/holdings/holdings.ts'
 import { deviceUsers } from '../../../sync/storage/deviceIndex.ts'
 
-export type Addresses = HttpsOffer['addresses'][number]
+export type AddressPair = HttpsOffer['addresses'][number]
 
 /** Why the https address sent the browser back. */
 export const MoveFailure = z.enum(['untrusted', 'occupied', 'failed'])
 export type MoveFailure = z.infer<typeof MoveFailure>
 
-export type Readiness =
+export type HttpsReadiness =
   | { kind: 'untrusted' }
   /** `hasForms`: there are unsaved forms that belong to no plan. */
   | { kind: 'unsynced'; work: Holding[]; hasForms: boolean }
@@ -34,12 +34,12 @@ export const setLastMove = (outcome: 'moved' | MoveFailure): void => localStorag
 
 export const loadOffer = async (): Promise<HttpsOffer | null> => (await call(httpsApi.offer)).offer
 
-export const ownAddresses = (offer: HttpsOffer | null): Addresses | undefined =>
+export const ownAddresses = (offer: HttpsOffer | null): AddressPair | undefined =>
   offer?.addresses.find(({ http, https }) => location.origin === http || location.origin === https)
 
 /** A browser does not say why a request failed, so a blocked port looks the same as an unknown authority. */
 const answers = (https: string): Promise<boolean> =>
-  request(https + routeUrl(httpsApi.offer), {}, null, parseJson).then(
+  request(https + routeUrl(httpsApi.offer), {}, null, parseJsonBytes).then(
     () => true,
     () => false,
   )
@@ -55,10 +55,10 @@ export async function isCertificateTrusted(): Promise<boolean> {
 }
 
 /** At the http address. With nobody signed in, anybody's work holds the move back. */
-export async function checkReadiness({ https }: Addresses, me: Me | null): Promise<Readiness> {
+export async function checkReadiness({ https }: AddressPair, me: Me | null): Promise<HttpsReadiness> {
   if (!(await answers(https))) return { kind: 'untrusted' }
   const everybody = (await deviceUsers()).map(({ user }) => user)
-  const own = me === null ? everybody : accountsOf(me).map(({ user }) => user.id)
+  const own = me === null ? everybody : signedInAccounts(me).map(({ user }) => user.id)
   const others = everybody.filter((user) => !own.includes(user))
   const [work, hasForms] = [await unsentWork(own), await hasUnsavedForms(own)]
   if (work.length > 0 || hasForms) return { kind: 'unsynced', work, hasForms }
@@ -67,7 +67,7 @@ export async function checkReadiness({ https }: Addresses, me: Me | null): Promi
 
 /** Leaves for `path` at the https address, unless it is too early. `mayLeave` is asked at the last moment. */
 export async function moveToHttps(
-  addresses: Addresses,
+  addresses: AddressPair,
   me: Me | null,
   path: string,
   mayLeave: () => boolean = () => true,
@@ -102,14 +102,14 @@ async function enter(fragment: URLSearchParams): Promise<MoveFailure | null> {
   try {
     await call(httpsApi.finishMove, { body: { token }, from: null })
   } catch (error) {
-    return error instanceof ApiError && error.code === 'not-allowed' ? 'occupied' : 'failed'
+    return error instanceof ResponseError && error.code === 'not-allowed' ? 'occupied' : 'failed'
   }
   adoptPreferences(fragment.get('preferences') ?? '{}')
   return null
 }
 
 /** At the https address: signs in and opens the page that was asked for, or returns to the http address. */
-export async function arrive(): Promise<void> {
+export async function arriveAtHttps(): Promise<void> {
   const fragment = new URLSearchParams(location.hash.slice(1))
   history.replaceState(null, '', location.pathname)
   const failure = await enter(fragment)

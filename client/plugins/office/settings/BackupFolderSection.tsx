@@ -5,7 +5,7 @@ import { Button } from '../../../ui/Button.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { BackupSentence } from '../../../features/status/BackupSentence.tsx'
 import { settingsWords } from './messages.ts'
-import { Section } from './Section.tsx'
+import { SettingSection } from './SettingSection.tsx'
 import { type SectionProps, useSettingsChange } from './useSettingsChange.tsx'
 
 export function BackupFolderSection({ status, reload }: SectionProps): ReactNode {
@@ -20,9 +20,9 @@ export function BackupFolderSection({ status, reload }: SectionProps): ReactNode
     setWasOpen(true)
   }
   const { backup, backupFolder, hasCommittee, now } = status
-  if (!hasCommittee) return <Section title={words.title} about={words.nothingYet} />
+  if (!hasCommittee) return <SettingSection title={words.title} about={words.nothingYet} />
   return (
-    <Section
+    <SettingSection
       title={words.title}
       about={<BackupSentence backup={backup} now={now} isOperator />}
       control={
@@ -71,6 +71,6 @@ export function BackupFolderSection({ status, reload }: SectionProps): ReactNode
         {change.isRunning ? words.running : change.isDone && words.done}
       </p>
       {change.note}
-    </Section>
+    </SettingSection>
   )
 }

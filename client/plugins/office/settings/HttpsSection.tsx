@@ -3,9 +3,9 @@ import { useMessages } from '../../../i18n/messages.ts'
 import { ConfirmDialog } from '../../../ui/ConfirmDialog.tsx'
 import { CopyButton } from '../../../ui/CopyButton.tsx'
 import { QrCode } from '../../../ui/QrCode.tsx'
-import { Fingerprint } from '../https/Fingerprint.tsx'
+import { CertificateFingerprint } from '../https/CertificateFingerprint.tsx'
 import { httpsWords } from './httpsWords.ts'
-import { Section, Switch } from './Section.tsx'
+import { SettingSection, Switch } from './SettingSection.tsx'
 import { type SectionProps, useSettingsChange } from './useSettingsChange.tsx'
 
 export function HttpsSection({ status, reload }: SectionProps): ReactNode {
@@ -17,7 +17,7 @@ export function HttpsSection({ status, reload }: SectionProps): ReactNode {
   const link = `${offer?.addresses[0]?.http}/https`
   const toggle = (on: boolean): void => (on || offer === null ? change.run({ on }) : setAsking(true))
   return (
-    <Section
+    <SettingSection
       title={words.title}
       about={words.about}
       control={<Switch label={words.title} isOn={isOn} onChange={toggle} />}
@@ -39,7 +39,7 @@ export function HttpsSection({ status, reload }: SectionProps): ReactNode {
               <CopyButton text={link} label={words.copy} />
             </div>
           </div>
-          <Fingerprint offer={offer} />
+          <CertificateFingerprint offer={offer} />
         </>
       )}
       {isAsking && (
@@ -52,6 +52,6 @@ export function HttpsSection({ status, reload }: SectionProps): ReactNode {
           {words.turnOff.body}
         </ConfirmDialog>
       )}
-    </Section>
+    </SettingSection>
   )
 }

@@ -6,7 +6,7 @@ import { CopyButton } from '../../../ui/CopyButton.tsx'
 import { QrCode } from '../../../ui/QrCode.tsx'
 import { settingsWords } from './messages.ts'
 import { officeHelpWords } from './officeHelpWords.ts'
-import { Section, Switch } from './Section.tsx'
+import { SettingSection, Switch } from './SettingSection.tsx'
 import { type SectionProps, useSettingsChange } from './useSettingsChange.tsx'
 
 const Steps = ({ steps }: { steps: readonly string[] }): ReactNode => (
@@ -53,7 +53,7 @@ export function OfficeSection({ status, reload }: SectionProps): ReactNode {
   const { isOpen, addresses, movedFrom } = status.office
   const [address] = addresses
   return (
-    <Section
+    <SettingSection
       title={words.title}
       about={(isOpen ? words.open : words.closed) + words.notFromHome}
       control={<Switch label={words.title} isOn={isOpen} onChange={(on) => change.run({ on })} />}
@@ -74,6 +74,6 @@ export function OfficeSection({ status, reload }: SectionProps): ReactNode {
           <OfficeHelp status={status} />
         </>
       )}
-    </Section>
+    </SettingSection>
   )
 }

@@ -5,7 +5,7 @@ import { BackupList } from '../restore/BackupList.tsx'
 import { restoreWords } from '../restore/messages.ts'
 import { type RestoreSource, whenRunning } from '../restore/restoreSource.ts'
 import { settingsWords } from './messages.ts'
-import { Section } from './Section.tsx'
+import { SettingSection } from './SettingSection.tsx'
 import { loadSettings, settingsRestoreSource } from './settingsApi.ts'
 import type { SectionProps } from './useSettingsChange.tsx'
 
@@ -33,7 +33,7 @@ export function RestoreSection({ status, reload, onRestoring }: Props): ReactNod
     },
   }
   return (
-    <Section
+    <SettingSection
       title={title}
       about={words.about}
       control={state !== 'open' && <Button onClick={() => setState('open')}>{words.find}</Button>}
@@ -44,6 +44,6 @@ export function RestoreSection({ status, reload, onRestoring }: Props): ReactNod
       <p className="settings-progress" role="status">
         {state === 'done' && words.done}
       </p>
-    </Section>
+    </SettingSection>
   )
 }

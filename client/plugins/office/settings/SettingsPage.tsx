@@ -16,7 +16,7 @@ import { HttpsSection } from './HttpsSection.tsx'
 import { settingsWords } from './messages.ts'
 import { OfficeSection } from './OfficeSection.tsx'
 import { RestoreSection } from './RestoreSection.tsx'
-import { Section, Switch } from './Section.tsx'
+import { SettingSection, Switch } from './SettingSection.tsx'
 import { changeSettings, loadSettings } from './settingsApi.ts'
 import { type SectionProps, useSettingsChange } from './useSettingsChange.tsx'
 import './settings.css'
@@ -29,13 +29,13 @@ function AutostartSection({ status: { startsAtLogin }, reload }: SectionProps): 
   const change = useSettingsChange('autostart', reload)
   if (startsAtLogin === null) return null
   return (
-    <Section
+    <SettingSection
       title={words.title}
       about={words.about}
       control={<Switch label={words.title} isOn={startsAtLogin} onChange={(on) => change.run({ on })} />}
     >
       {change.note}
-    </Section>
+    </SettingSection>
   )
 }
 
@@ -45,7 +45,7 @@ function ChairSection({ status: { chairs }, reload }: SectionProps): ReactNode {
   const change = useSettingsChange('login', reload)
   if (chairs.length === 0) return null
   return (
-    <Section title={words.title} about={words.about}>
+    <SettingSection title={words.title} about={words.about}>
       <div className="row gap-4">
         {chairs.map(({ id, name, committee }) => (
           <Button
@@ -58,7 +58,7 @@ function ChairSection({ status: { chairs }, reload }: SectionProps): ReactNode {
         ))}
       </div>
       {change.note}
-    </Section>
+    </SettingSection>
   )
 }
 
@@ -90,13 +90,13 @@ function Settings({ onStopped, onRestoring, ...props }: SettingsProps): ReactNod
         <BackupFolderSection {...props} />
         <RestoreSection {...props} onRestoring={onRestoring} />
         <ChairSection {...props} />
-        <Section
+        <SettingSection
           title={words.running}
           about={words.version(installation.version, localDateTime(installation.builtAt).slice(0, 10))}
           control={<ConfirmButton {...words.stop} onConfirm={stop} />}
         >
           <p className="hint">{words.folders(dataFolder, installation.folder)}</p>
-        </Section>
+        </SettingSection>
         <LanguageSelect />
       </main>
     </>

@@ -1,12 +1,12 @@
 import { useMemo, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { formatWhenAsWritten } from '#shared/plugins/year/progress/format.ts'
-import { isCurrent } from '#shared/plugins/year/progress/scores/criteria.ts'
+import { isCurrentCriterion } from '#shared/plugins/year/progress/scores/criteria.ts'
 import { trackedIn } from '#shared/plugins/year/progress/tracked.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { readingWords } from '../../../i18n/readings.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
-import { Row } from '../../../features/lastLook/Row.tsx'
+import { LastLookRow } from '../../../features/lastLook/LastLookRow.tsx'
 import type { Slots } from '../../types.ts'
 import { trackedWords } from './messages.ts'
 import './tracked.css'
@@ -25,13 +25,13 @@ export default function TrackedRow({ plan, frozen, meetingDate, onGo }: Slots['l
   const all = {
     goals: entries.filter(({ kind }) => kind === 'goal'),
     work: entries.filter(({ kind }) => kind !== 'goal'),
-    criteria: criteria.filter(isCurrent),
+    criteria: criteria.filter(isCurrentCriterion),
   }
   const kinds = (['goals', 'work', 'criteria'] as const).filter((kind) => all[kind].length > 0)
-  if (kinds.length === 0) return <Row tone="warn">{words.nothingTracked}</Row>
+  if (kinds.length === 0) return <LastLookRow tone="warn">{words.nothingTracked}</LastLookRow>
   const summary = words.tracked(reading.list(kinds.map((kind) => words.counts[kind](all[kind].length))))
   return (
-    <Row tone="good" action={{ name: words.showList, run: () => setOpen(true) }}>
+    <LastLookRow tone="good" action={{ name: words.showList, run: () => setOpen(true) }}>
       {summary}
       {isOpen && (
         <Dialog title={summary} size="large" onClose={() => setOpen(false)}>
@@ -54,6 +54,6 @@ export default function TrackedRow({ plan, frozen, meetingDate, onGo }: Slots['l
           ))}
         </Dialog>
       )}
-    </Row>
+    </LastLookRow>
   )
 }

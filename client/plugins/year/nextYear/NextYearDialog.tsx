@@ -3,7 +3,7 @@ import { firstPlacement } from '#shared/plan/fields/fieldPlacement.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
 import { copyContent } from '#shared/text/copyContent.ts'
 import type { Me } from '#shared/wire/api.ts'
-import type { Source } from '#shared/plugins/year/nextYear/draft.ts'
+import type { NextYearSource } from '#shared/plugins/year/nextYear/draft.ts'
 import { commonWords } from '../../../i18n/common.ts'
 import { useLanguage } from '../../../i18n/language.ts'
 import { useMessages } from '../../../i18n/messages.ts'
@@ -26,7 +26,7 @@ import { useNextDraft } from './useNextDraft.tsx'
 async function loadSource(
   me: Me,
   { id, stage, isOnServer }: ReuseProps['plan'],
-): Promise<Source & { offered: string[] }> {
+): Promise<NextYearSource & { offered: string[] }> {
   const year = isAdopted(stage) ? await loadYear(me.user.id, id) : null
   const progress = year?.progress ?? null
   const content = await readPlanDoc(me, progress?.baseline.current ?? id, isOnServer && isOnline(), (doc) =>

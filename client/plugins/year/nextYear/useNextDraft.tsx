@@ -3,20 +3,24 @@ import { langOfBlocks } from '#shared/plan/blocks/lang.ts'
 import { planName } from '#shared/plan/blocks/planName.ts'
 import { contentOfNodes } from '#shared/reading/inputs/planJson.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { type Choice, choicesFor } from '#shared/plugins/year/nextYear/choices.ts'
-import { draftNextYear, type NextYearDraft, type Source } from '#shared/plugins/year/nextYear/draft.ts'
+import { type PeriodChoice, choicesFor } from '#shared/plugins/year/nextYear/choices.ts'
+import {
+  draftNextYear,
+  type NextYearDraft,
+  type NextYearSource,
+} from '#shared/plugins/year/nextYear/draft.ts'
 import { newBlockId } from '../../../editor/schema/ids.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { today } from '../../../lib/dates.ts'
 import { SelectField } from '../../../ui/Select.tsx'
 import { nextYearWords } from './messages.ts'
 
-function choicesOf({ front, nodes }: Source): Choice[] {
+function choicesOf({ front, nodes }: NextYearSource): PeriodChoice[] {
   const { blocks } = contentOfNodes(front, [...nodes])
   return choicesFor(readPlan(front, blocks), planName(front, blocks), today().slice(0, 7))
 }
 
-type PreviewProps = { draft: NextYearDraft; choices: Choice[]; onShift: (years: number) => void }
+type PreviewProps = { draft: NextYearDraft; choices: PeriodChoice[]; onShift: (years: number) => void }
 
 function Preview({ draft, choices, onShift }: PreviewProps) {
   const words = useMessages(nextYearWords)
@@ -59,7 +63,7 @@ function Preview({ draft, choices, onShift }: PreviewProps) {
 }
 
 /** The next plan's draft, and a preview in which its period is chosen. */
-export function useNextDraft(source: Source | undefined): {
+export function useNextDraft(source: NextYearSource | undefined): {
   draft: NextYearDraft | undefined
   preview: ReactNode
 } {

@@ -2,17 +2,17 @@ import { useState } from 'react'
 import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import { awaitsReport } from '#shared/plugins/year/progress/rows.ts'
 import { mayReport } from '#shared/record/progress.ts'
-import { ApiError } from '../../../api/errors.ts'
+import { ResponseError } from '../../../api/errors.ts'
 import type { Slots } from '../../types.ts'
 import { AddGoalDialog } from '../progress/list/AddGoalDialog.tsx'
 import { TrackingList } from '../progress/list/TrackingList.tsx'
-import { Cards, type Part } from '../progress/page/Cards.tsx'
+import { Cards, type ProgressPart } from '../progress/page/Cards.tsx'
 import { Ledger } from '../progress/page/Ledger.tsx'
 import { isYearEnding } from '../progress/report/newReport.ts'
 import { RepeatQuestions } from '../progress/report/RepeatNote.tsx'
 import { ReportDialog } from '../progress/report/ReportDialog.tsx'
 import { ReportList } from '../progress/report/ReportList.tsx'
-import { findRow, type Target, type ViewProps } from '../progress/report/target.ts'
+import { findRow, type ReportTarget, type ViewProps } from '../progress/report/target.ts'
 import { SyncNotes } from '../progress/SyncNotes.tsx'
 import { useCurrentProgress } from '../progress/useProgress.ts'
 import { dotted, useWords } from '../progress/useWords.ts'
@@ -36,7 +36,7 @@ const SummaryDialog = lazyDialog(() => import('../summary/SummaryDialog.tsx'))
 /** Without the text there is no stage bar, so the page offers the summary itself. */
 type Shell = { lacksText: boolean }
 
-const PARTS: readonly Part[] = ['work', 'goal', 'budget', 'scores', 'reports']
+const PARTS: readonly ProgressPart[] = ['work', 'goal', 'budget', 'scores', 'reports']
 
 /** The fragment names a part of the page. #work=KEY and #goal=KEY also open the reports on that row. */
 function Overview({ view, link, lacksText }: ViewProps & Shell & { link: URLSearchParams }) {
@@ -45,7 +45,7 @@ function Overview({ view, link, lacksText }: ViewProps & Shell & { link: URLSear
   const refused = useMessages(refusals)
   const { progress, stage } = view
   const [part, setPart] = useState(PARTS.find((one) => link.has(one)) ?? 'work')
-  const [target, setTarget] = useState<Target | null>(() => {
+  const [target, setTarget] = useState<ReportTarget | null>(() => {
     const key = link.get('work') ?? link.get('goal') ?? ''
     return findRow(progress, key) ? { key } : null
   })
@@ -111,7 +111,7 @@ export default function ProgressPage(props: Slots['progressTab']) {
   useTabTitle(dotted(terms.sheet.work, view?.progress.baseline.title))
   return (
     <div className="page progress-page">
-      {error instanceof ApiError && error.code === 'not-found' ? (
+      {error instanceof ResponseError && error.code === 'not-found' ? (
         <div className="empty">
           <p>{words.notAdopted}</p>
           <PageLink className="secondary" to={`/plan/${props.plan}`}>

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { OutdatedNote } from '../../../features/status/OutdatedNote.tsx'
 import type { Slots } from '../../types.ts'
 import { ReportDialog } from '../progress/report/ReportDialog.tsx'
-import type { Target, ViewProps } from '../progress/report/target.ts'
+import type { ReportTarget, ViewProps } from '../progress/report/target.ts'
 import { SyncNotes } from '../progress/SyncNotes.tsx'
 import { useCurrentProgress } from '../progress/useProgress.ts'
 import { useWords } from '../progress/useWords.ts'
@@ -14,7 +14,7 @@ import '../view/year.css'
 
 function AdoptedYear({ view }: ViewProps) {
   const { terms } = useWords()
-  const [target, setTarget] = useState<Target | null>(null)
+  const [target, setTarget] = useState<ReportTarget | null>(null)
   const { done, total } = view.progress.counts
   return (
     <YearView

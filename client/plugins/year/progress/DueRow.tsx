@@ -2,10 +2,10 @@ import { isLate } from '#shared/plugins/year/progress/due.ts'
 import { formatOwners, formatPostponement, formatSpan } from '#shared/plugins/year/progress/format.ts'
 import type { Work } from '#shared/plugins/year/progress/rows.ts'
 import { today } from '../../../lib/dates.ts'
-import type { Target } from './report/target.ts'
+import type { ReportTarget } from './report/target.ts'
 import { dotted, useWords } from './useWords.ts'
 
-type Props = { work: Work; onTick: (work: Work) => void; onOpen: (target: Target) => void }
+type Props = { work: Work; onTick: (work: Work) => void; onOpen: (target: ReportTarget) => void }
 
 /** Due work on Home. Its box reports it as done, and its name opens the full report. */
 export function DueRow({ work, onTick, onOpen }: Props) {

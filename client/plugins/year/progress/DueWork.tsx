@@ -5,7 +5,7 @@ import { mayCorrect, mayReport } from '#shared/record/progress.ts'
 import { plannedDate } from '#shared/plugins/year/progress/doneAsPlanned.ts'
 import { dueFor } from '#shared/plugins/year/progress/due.ts'
 import { isUnanswered } from '#shared/plugins/year/progress/repeats.ts'
-import { isCounted, type Progress } from '#shared/plugins/year/progress/rollUp.ts'
+import { isCountedRow, type Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import { awaitsReport, type Work } from '#shared/plugins/year/progress/rows.ts'
 import { progressApi } from '#shared/plugins/year/routes/progress.ts'
 import { call } from '../../../api/call.ts'
@@ -25,7 +25,7 @@ import { Bar } from './page/Bar.tsx'
 import { isYearEnding } from './report/newReport.ts'
 import { RepeatQuestions } from './report/RepeatNote.tsx'
 import { ReportDialog } from './report/ReportDialog.tsx'
-import type { Target } from './report/target.ts'
+import type { ReportTarget } from './report/target.ts'
 import { SyncNotes } from './SyncNotes.tsx'
 import { useProgress } from './useProgress.ts'
 import { useWords } from './useWords.ts'
@@ -37,7 +37,7 @@ type Props = { plan: PlanId; progress: Progress; isNamedAbove: boolean }
 function ProgressCard({ plan, progress, isNamedAbove }: Props) {
   const { words, terms } = useWords()
   const { baseline, rows, counts } = progress
-  const unreported = (baseline.tracksTable ? rows : rows.filter(isCounted)).filter(awaitsReport).length
+  const unreported = (baseline.tracksTable ? rows : rows.filter(isCountedRow)).filter(awaitsReport).length
   return (
     <div className="box home-card home-progress">
       <div className="row">
@@ -79,7 +79,7 @@ function PlanDueWork({ plan, cards, current }: DueWorkProps & { plan: PlanId }) 
   const { words } = useWords()
   const { showAll } = useMessages(commonWords)
   const { view } = useProgress(plan)
-  const [target, setTarget] = useState<Target | null>(null)
+  const [target, setTarget] = useState<ReportTarget | null>(null)
   const [sent, setSent] = useState<EventId | null>(null)
   if (view === undefined) return null
   const { progress, stage, roster, journal } = view

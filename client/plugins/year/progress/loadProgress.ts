@@ -8,14 +8,14 @@ import { reducePending } from '#shared/record/reduce.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
-import { ApiError, NetworkError } from '../../../api/errors.ts'
+import { ResponseError, NetworkError } from '../../../api/errors.ts'
 import { SeenEvents } from '../../../sync/record/seenEvents.ts'
-import { readBaseline } from '../../../sync/storage/baselineCache.ts'
+import { readCachedBaseline } from '../../../sync/storage/baselineCache.ts'
 import { readStoredRecord } from '../../../sync/record/unsent.ts'
 import { fetchBaseline } from './watchProgress.ts'
 
 function ignoreNotFound(error: unknown): null {
-  if (error instanceof ApiError && error.code === 'not-found') return null
+  if (error instanceof ResponseError && error.code === 'not-found') return null
   throw error
 }
 
@@ -26,7 +26,7 @@ type Year = Pick<PlanState, 'summaryAnswers'> & { progress: Progress }
 
 /** One reading for an export: the server's, or offline this device's, with unsent reports. Null if neither has any. */
 export async function loadYear(user: UserId, plan: PlanId): Promise<Year | null> {
-  const cached = await readBaseline(user, plan)
+  const cached = await readCachedBaseline(user, plan)
   const current = (await fetchBaseline(user, plan, cached).catch(ignoreUnavailable)) ?? cached
   if (current === null) return null
   const { baseline, roster } = current
@@ -43,16 +43,17 @@ export async function loadYear(user: UserId, plan: PlanId): Promise<Year | null>
 }
 
 /** A plan that was only just adopted has no reports to miss. */
-export async function progressSheets(user: UserId, plan: PlanId, stage: Stage): Promise<SheetTable[]> {
+export async function loadProgressSheets(user: UserId, plan: PlanId, stage: Stage): Promise<SheetTable[]> {
   const year = await loadYear(user, plan)
   if (year === null && stage !== 'adopted') throw new NetworkError()
   return year === null ? [] : reportedTables(year.progress)
 }
 
 /** Null also for somebody who may not read the year. */
-export async function keptBudgets(user: UserId, plan: PlanId): Promise<KeptBudgets | null> {
+export async function loadYearKeptBudgets(user: UserId, plan: PlanId): Promise<KeptBudgets | null> {
   // Without a stored baseline, a network failure must not pass for a year that keeps nothing.
-  if ((await readBaseline(user, plan)) === null) await fetchBaseline(user, plan, null).catch(ignoreNotFound)
+  if ((await readCachedBaseline(user, plan)) === null)
+    await fetchBaseline(user, plan, null).catch(ignoreNotFound)
   const year = await loadYear(user, plan)
   return year && keptBudgetsOf(year.progress.baseline, plan)
 }

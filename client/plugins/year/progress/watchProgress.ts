@@ -12,7 +12,7 @@ import { openJournal } from '../../../sync/record/openJournal.ts'
 import { PlanFiles } from '../../../sync/files/planFiles.ts'
 import { createObservable } from '../../../lib/observable.ts'
 import { poll } from '../../../lib/poll.ts'
-import { type CachedBaseline, readBaseline, saveBaseline } from '../../../sync/storage/baselineCache.ts'
+import { type CachedBaseline, readCachedBaseline, saveBaseline } from '../../../sync/storage/baselineCache.ts'
 
 /** `journal` and `files` are the root's: propose progress events there. */
 export type ProgressView = {
@@ -103,7 +103,7 @@ export function watchProgress(
       if (!isStopped && view === undefined) listener({ error })
     })
 
-  void readBaseline(user, plan).then(update).then(refresh)
+  void readCachedBaseline(user, plan).then(update).then(refresh)
   const stopPolling = poll(refresh)
   return () => {
     isStopped = true

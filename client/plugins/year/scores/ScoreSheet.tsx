@@ -1,6 +1,6 @@
 import { Plus } from 'lucide-react'
 import { useState } from 'react'
-import { isCurrent } from '#shared/plugins/year/progress/scores/criteria.ts'
+import { isCurrentCriterion } from '#shared/plugins/year/progress/scores/criteria.ts'
 import { reportLabeller } from '#shared/plugins/year/progress/scores/evidence.ts'
 import { SCORE_WORDS } from '#shared/plugins/year/progress/scores/words.ts'
 import type { ScoreRow } from '#shared/plugins/year/progress/scoreSheet.ts'
@@ -15,8 +15,8 @@ import type { ViewProps } from '../progress/report/target.ts'
 import { CriterionDialog, type CriterionDraft } from './CriterionDialog.tsx'
 import { EvidenceDialog } from './EvidenceDialog.tsx'
 import { scoreWords } from './messages.ts'
-import { DeductionReason, Evidence, RowMenu, ScoreCell } from './rowParts.tsx'
-import { ScoreList } from './ScoreList.tsx'
+import { DeductionReason, ScoreEvidence, ScoreRowMenu, ScoreCell } from './rowParts.tsx'
+import { ScoreTable } from './ScoreTable.tsx'
 import { useScoring } from './useScoring.ts'
 
 const NEW_POINTS = 5
@@ -36,7 +36,7 @@ export default function ScoreSheet({ view }: ViewProps) {
   if (sheet === null) return null
 
   const add = (group: string): void => setEdited({ text: '', group, points: NEW_POINTS })
-  const criteria = progress.baseline.criteria.filter(isCurrent)
+  const criteria = progress.baseline.criteria.filter(isCurrentCriterion)
   const unscored = sheet.rows.filter((row) => scoreIn(row, 'self') === null)
   const superseded = sheet.rows.filter(({ key }) => sheet.superseded.includes(key))
 
@@ -47,12 +47,12 @@ export default function ScoreSheet({ view }: ViewProps) {
     <>
       <DeductionReason row={row} column="self" scoring={scoring} />
       <DeductionReason row={row} column="review" scoring={scoring} />
-      <Evidence row={row} view={view} labelOf={labelOf} />
+      <ScoreEvidence row={row} view={view} labelOf={labelOf} />
     </>
   )
   const menu = (row: ScoreRow) =>
     mayEdit('self') && (
-      <RowMenu
+      <ScoreRowMenu
         row={row}
         scoring={scoring}
         onEvidence={() => setEvidenced(row)}
@@ -100,7 +100,7 @@ export default function ScoreSheet({ view }: ViewProps) {
       {sheet.rows.length === 0 ? (
         <p className="empty">{words.empty}</p>
       ) : (
-        <ScoreList rows={sheet.rows} cell={cell} below={below} menu={menu} groupAction={groupAction} />
+        <ScoreTable rows={sheet.rows} cell={cell} below={below} menu={menu} groupAction={groupAction} />
       )}
       {sheet.rows.length > 0 && (
         <div className="row end">

@@ -1,4 +1,4 @@
-import { MAX_REASON_LENGTH } from '#shared/record/progress/scoreEvents.ts'
+import { MAX_SCORE_REASON_LENGTH } from '#shared/record/progress/scoreEvents.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { isImeKey } from '../../../lib/ime.ts'
 import { joinWords } from '../../../lib/joinWords.ts'
@@ -91,7 +91,14 @@ type ReasonProps = {
 }
 
 /** Why points were deducted. It can be changed but not emptied, and is read-only without `onSave`. */
-export function Reason({ column, value, place, isAwaited = false, isLive = false, onSave }: ReasonProps) {
+export function ReasonInput({
+  column,
+  value,
+  place,
+  isAwaited = false,
+  isLive = false,
+  onSave,
+}: ReasonProps) {
   const words = useMessages(scoreWords)
   const { input, isRestored } = useTyped(
     value,
@@ -109,7 +116,7 @@ export function Reason({ column, value, place, isAwaited = false, isLive = false
     <>
       <Tag className="score-reason">
         <span className={value === '' ? 'text-warn' : 'soft'}>{words.reasonOf(column)}</span>
-        {onSave ? <input {...input} maxLength={MAX_REASON_LENGTH} aria-invalid={isMissing} /> : value}
+        {onSave ? <input {...input} maxLength={MAX_SCORE_REASON_LENGTH} aria-invalid={isMissing} /> : value}
       </Tag>
       <RestoredHint isRestored={isRestored} />
       {isAwaited && value === '' && (

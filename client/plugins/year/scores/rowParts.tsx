@@ -10,9 +10,9 @@ import { Button } from '../../../ui/Button.tsx'
 import { Menu, MenuItem } from '../../../ui/Menu.tsx'
 import { AttachmentList } from '../progress/report/Attachments.tsx'
 import type { ViewProps } from '../progress/report/target.ts'
-import { Reason, ScoreInput } from './inputs.tsx'
+import { ReasonInput, ScoreInput } from './inputs.tsx'
 import { scoreWords } from './messages.ts'
-import type { Column, Scoring } from './useScoring.ts'
+import type { EditableScoreColumn, Scoring } from './useScoring.ts'
 
 type RowProps = { row: ScoreRow; scoring: Scoring }
 
@@ -39,13 +39,13 @@ export function ScoreCell({ row, column, scoring }: RowProps & { column: ScoreCo
 }
 
 /** Shows nothing unless points were deducted. */
-export function DeductionReason({ row, column, scoring }: RowProps & { column: Column }) {
+export function DeductionReason({ row, column, scoring }: RowProps & { column: EditableScoreColumn }) {
   const terms = useMessages(PROGRESS_WORDS)
   const words = useMessages(scoreWords)
   const score = scoring.scoreIn(row, column)
   if (score === null || score >= row.points) return null
   return (
-    <Reason
+    <ReasonInput
       column={terms.score[column]}
       value={row.reasons[column]}
       place={{
@@ -61,7 +61,7 @@ export function DeductionReason({ row, column, scoring }: RowProps & { column: C
 
 type EvidenceProps = ViewProps & { row: ScoreRow; labelOf: ReturnType<typeof reportLabeller> }
 
-export function Evidence({ row, view, labelOf }: EvidenceProps) {
+export function ScoreEvidence({ row, view, labelOf }: EvidenceProps) {
   const { colon } = useMessages(PROGRESS_WORDS)
   const { evidence } = useMessages(SCORE_WORDS)
   return (
@@ -80,7 +80,7 @@ export function Evidence({ row, view, labelOf }: EvidenceProps) {
 
 type MenuProps = RowProps & { onEvidence: () => void; onEdit: () => void }
 
-export function RowMenu({ row, scoring, onEvidence, onEdit }: MenuProps) {
+export function ScoreRowMenu({ row, scoring, onEvidence, onEdit }: MenuProps) {
   const words = useMessages(scoreWords)
   const { evidence } = useMessages(SCORE_WORDS)
   const hasEvidence = row.files.length + row.reports.length > 0

@@ -11,33 +11,33 @@ import type { ViewProps } from '../progress/report/target.ts'
 import { scoreWords } from './messages.ts'
 
 /** The columns that hold a score. */
-export type Column = 'self' | 'review'
+export type EditableScoreColumn = 'self' | 'review'
 
 /** What this person can do to a score sheet. */
 export type Scoring = {
   journal: Journal
   mayEdit: (column: ScoreColumn, row?: ScoreRow) => boolean
   /** The score to show: a deduction that waits for its reason, or else the saved one. */
-  scoreIn: (row: ScoreRow, column: Column) => number | null
-  awaitsReason: (row: ScoreRow, column: Column) => boolean
-  score: (row: ScoreRow, column: Column, value: number | null) => void
-  explain: (row: ScoreRow, column: Column, reason: string) => void
+  scoreIn: (row: ScoreRow, column: EditableScoreColumn) => number | null
+  awaitsReason: (row: ScoreRow, column: EditableScoreColumn) => boolean
+  score: (row: ScoreRow, column: EditableScoreColumn, value: number | null) => void
+  explain: (row: ScoreRow, column: EditableScoreColumn, reason: string) => void
   setRemoved: (row: ScoreRow, removed: boolean) => void
 }
 
-const COLUMNS: readonly Column[] = ['self', 'review']
+const COLUMNS: readonly EditableScoreColumn[] = ['self', 'review']
 
 /** By `cellKey`. */
 type Deductions = Record<string, number | undefined>
 
-const cellKey = (row: ScoreRow, column: Column): string => `${column} ${row.key}`
+const cellKey = (row: ScoreRow, column: EditableScoreColumn): string => `${column} ${row.key}`
 
 /** Holds a deduction back until it has a reason. The two are separate events. */
 export function useScoring({ journal, progress, stage, isVoid }: ViewProps['view']): Scoring {
   const { role } = useMe()
   const terms = useMessages(PROGRESS_WORDS)
   const rows = progress.scores?.rows ?? []
-  const cellsOf = (all: Deductions): { row: ScoreRow; column: Column }[] =>
+  const cellsOf = (all: Deductions): { row: ScoreRow; column: EditableScoreColumn }[] =>
     rows.flatMap((row) =>
       COLUMNS.flatMap((column) => (all[cellKey(row, column)] === undefined ? [] : { row, column })),
     )
@@ -53,10 +53,11 @@ export function useScoring({ journal, progress, stage, isVoid }: ViewProps['view
     isOpen: !isVoid && mayReport(role, stage),
   })
   const deductions = kept.value
-  const deductionOf = (row: ScoreRow, column: Column): number | undefined => deductions[cellKey(row, column)]
-  const setDeduction = (row: ScoreRow, column: Column, value: number | undefined): void =>
+  const deductionOf = (row: ScoreRow, column: EditableScoreColumn): number | undefined =>
+    deductions[cellKey(row, column)]
+  const setDeduction = (row: ScoreRow, column: EditableScoreColumn, value: number | undefined): void =>
     kept.update((all) => ({ ...all, [cellKey(row, column)]: value }))
-  const save = (row: ScoreRow, column: Column, value: number | null): void => {
+  const save = (row: ScoreRow, column: EditableScoreColumn, value: number | null): void => {
     setDeduction(row, column, undefined)
     void journal.propose({ kind: 'score-entered', row: row.key, column, value })
   }

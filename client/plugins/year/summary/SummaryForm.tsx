@@ -4,7 +4,7 @@ import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import { MAX_ANSWER_LENGTH, type SummaryAnswers } from '#shared/record/summaryAnswers.ts'
 import type { DraftOptions } from '#shared/plugins/year/summary/draft.ts'
 import { enteredFor, toldRows } from '#shared/plugins/year/summary/factSheet.ts'
-import { outlineOf } from '#shared/plugins/year/summary/outline.ts'
+import { summaryOutlineOf } from '#shared/plugins/year/summary/outline.ts'
 import { writingRequest } from '#shared/plugins/year/summary/request.ts'
 import { polishWords } from '../../../features/polish/messages.ts'
 import { useMessages } from '../../../i18n/messages.ts'
@@ -52,7 +52,7 @@ export function SummaryForm({ view: { progress, journal }, kind, onDraft, onClos
   const entered = enteredFor(progress, kind, answers)
   const { lang } = entered.context
   const request = writingRequest(entered, committee, today())
-  const { themes } = outlineOf(entered.context, answers.outline)
+  const { themes } = summaryOutlineOf(entered.context, answers.outline)
 
   const answer = (change: SummaryAnswers): void => kept.set({ ...changed, ...change })
   const save = (): void => {

@@ -5,7 +5,7 @@ import { enteredFor } from '#shared/plugins/year/summary/factSheet.ts'
 import { useTypedPlan } from '../../../editor/readings/planStore.ts'
 import { reportWords } from '../../../features/check/reportMessages.ts'
 import { commonWords } from '../../../i18n/common.ts'
-import { formatDate } from '../../../i18n/dates.ts'
+import { formatScreenDate } from '../../../i18n/dates.ts'
 import { currentLanguage } from '../../../i18n/language.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { navigate } from '../../../lib/router.ts'
@@ -52,7 +52,7 @@ export default function SummaryNote({
   return (
     <div className="plan-banner small">
       <span role="status">{error === undefined ? news || words.hint : words.unchecked}</span>
-      {reports?.cutoff && <span>{words.cutoff(formatDate(reports.cutoff, currentLanguage()))}</span>}
+      {reports?.cutoff && <span>{words.cutoff(formatScreenDate(reports.cutoff, currentLanguage()))}</span>}
       {news ? (
         <Button small onClick={() => navigate('?panel=check', { replace: true })}>
           {words.show}

@@ -3,7 +3,7 @@ import type * as Y from 'yjs'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { buildBaseline } from '#shared/plugins/year/progress/baseline/build.ts'
-import type { RosterEntry } from '#shared/plugins/year/progress/owners.ts'
+import type { PossibleOwner } from '#shared/plugins/year/progress/owners.ts'
 import { rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import { INITIAL_STATE } from '#shared/record/reduce.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
@@ -47,7 +47,7 @@ function useSnapshot(doc: Y.Doc): FrozenPlan {
 }
 
 /** The members or, offline, the names on this device. */
-function useRoster(journal: Journal): RosterEntry[] {
+function useRoster(journal: Journal): PossibleOwner[] {
   const { user, role } = useMe()
   const { data } = useServerData('members', () => call(memberApi.list))
   const names = useSyncExternalStore(journal.names.subscribe, journal.names.get)

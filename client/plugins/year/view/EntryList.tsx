@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { isLate } from '#shared/plugins/year/progress/due.ts'
 import { formatOwners, formatSpan } from '#shared/plugins/year/progress/format.ts'
-import { awaitsDate, type Entry, statusOf } from '#shared/plugins/year/view/entries.ts'
+import { awaitsDate, type YearEntry, statusOf } from '#shared/plugins/year/view/entries.ts'
 import { monthWords } from '../../../features/months/messages.ts'
 import { dotted, useWords } from '../progress/useWords.ts'
 import { yearWords } from './messages.ts'
@@ -48,14 +48,14 @@ export function LimitedList<T>({
 }
 
 /** Most entries cover exactly their lane, so their dates would add nothing. */
-const hasOwnDates = ({ span, work }: Entry): boolean =>
+const hasOwnDates = ({ span, work }: YearEntry): boolean =>
   span !== null &&
   (span.first === span.last || span.first.slice(0, 7) !== span.last.slice(0, 7) || Boolean(work?.item?.time))
 
-export function EntryList({ entries, display }: { entries: readonly Entry[]; display: Display }) {
+export function EntryList({ entries, display }: { entries: readonly YearEntry[]; display: Display }) {
   const { terms, lang } = useWords()
   const { isTracked, today, limit, onOpen } = display
-  const badge = ({ work, goal }: Entry): ReactNode => {
+  const badge = ({ work, goal }: YearEntry): ReactNode => {
     if (goal)
       return (
         goal.verdict !== 'unreported' && (
@@ -69,11 +69,11 @@ export function EntryList({ entries, display }: { entries: readonly Entry[]; dis
       )
     )
   }
-  const formatMove = ({ key, row }: Entry): string | undefined => {
+  const formatMove = ({ key, row }: YearEntry): string | undefined => {
     const from = row.moves.find((move) => move.key === key || move.key === row.key)?.from
     return from ? yearWords[lang].plannedFor(formatSpan(from, lang)) : undefined
   }
-  const render = (entry: Entry): ReactNode => (
+  const render = (entry: YearEntry): ReactNode => (
     <li key={entry.key}>
       <button type="button" className="year-entry" onClick={() => onOpen(entry.key)}>
         {entry.goal && <small data-progress="goal">{terms.column.goal}</small>}

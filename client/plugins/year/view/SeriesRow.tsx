@@ -1,6 +1,6 @@
 import { type MonthIndex, monthOf } from '#shared/plan/calendar/days.ts'
 import { parseDate } from '#shared/plan/calendar/spans.ts'
-import { isOpen } from '#shared/plugins/year/progress/due.ts'
+import { isOpenWork } from '#shared/plugins/year/progress/due.ts'
 import { formatOwners, formatSpan } from '#shared/plugins/year/progress/format.ts'
 import { countWork } from '#shared/plugins/year/progress/rollUp.ts'
 import type { Work } from '#shared/plugins/year/progress/rows.ts'
@@ -13,7 +13,7 @@ type Props = { series: Series; months: readonly MonthRow[]; display: Display }
 
 /** The occurrence that stands for a month: the first that is open, or else one that was done. */
 const representative = (work: readonly Work[]): Work | undefined =>
-  work.find(isOpen) ?? work.findLast(({ status }) => status === 'done') ?? work[0]
+  work.find(isOpenWork) ?? work.findLast(({ status }) => status === 'done') ?? work[0]
 
 /** Months per line, as in year.css. */
 const COLUMNS = 12

@@ -1,9 +1,9 @@
 import { type ReactNode, useMemo, useState } from 'react'
-import type { RosterEntry } from '#shared/plugins/year/progress/owners.ts'
+import type { PossibleOwner } from '#shared/plugins/year/progress/owners.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import { themeFinder } from '#shared/plugins/year/progress/themes.ts'
 import type { Stage } from '#shared/record/roles.ts'
-import { entriesOf, type Entry, filterEntries, ownerKey } from '#shared/plugins/year/view/entries.ts'
+import { yearEntriesOf, type YearEntry, filterEntries, ownerKey } from '#shared/plugins/year/view/entries.ts'
 import { layOutYear } from '#shared/plugins/year/view/layout.ts'
 import { today } from '../../../lib/dates.ts'
 import { commonWords } from '../../../i18n/common.ts'
@@ -24,7 +24,10 @@ import { YearGrid } from './YearGrid.tsx'
 const MAX_HEADING = 40
 
 /** Labels by filter value. A linked owner has their name from the roster. */
-function ownerOptions(entries: readonly Entry[], roster: readonly RosterEntry[]): Record<string, string> {
+function ownerOptions(
+  entries: readonly YearEntry[],
+  roster: readonly PossibleOwner[],
+): Record<string, string> {
   const names = new Map<string | null, string>(roster.map(({ id, name }) => [id, name]))
   const options = new Map<string, string>()
   for (const { owners } of entries)
@@ -33,7 +36,7 @@ function ownerOptions(entries: readonly Entry[], roster: readonly RosterEntry[])
 }
 
 /** The sections that contain an entry, indented by level. */
-function sectionOptions(entries: readonly Entry[], sections: readonly Section[]): Record<string, string> {
+function sectionOptions(entries: readonly YearEntry[], sections: readonly Section[]): Record<string, string> {
   const themeOf = themeFinder(sections)
   const used = new Set(entries.flatMap(({ section }) => themeOf(section).theme))
   return Object.fromEntries(
@@ -53,7 +56,7 @@ const SCREEN_LIMIT = 10
 
 type Props = Pick<Display, 'isTracked' | 'onOpen'> & {
   progress: Progress
-  roster: readonly RosterEntry[]
+  roster: readonly PossibleOwner[]
   /** Only printed: on screen, the stage bar shows it. */
   stage: Stage
   subtitle: string
@@ -72,7 +75,7 @@ export function YearView({ progress, roster, stage, subtitle, isTracked, onOpen,
   const [isSubscribing, setSubscribing] = useState(false)
   const [showsPrintHint, setShowsPrintHint] = useState(false)
 
-  const entries = useMemo(() => entriesOf(progress), [progress])
+  const entries = useMemo(() => yearEntriesOf(progress), [progress])
   const owners = useMemo(
     () => ({ [user.id]: user.name, ...ownerOptions(entries, roster) }),
     [entries, roster, user],

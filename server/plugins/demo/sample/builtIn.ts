@@ -2,7 +2,7 @@
 import { BlockId } from '#shared/plan/ids.ts'
 import { readSource } from '#shared/reading/reader/lines.ts'
 import { randomId } from '../../../store/secrets.ts'
-import { CHAIR, type SampleReport, type Script } from './script.ts'
+import { CHAIR, type SampleReport, type DemoScript } from './script.ts'
 
 const planText = (year: number): string => `云溪实验学校工会${year}年工作计划
 一、指导思想
@@ -75,7 +75,7 @@ const REPORTS: readonly Entry[] = [
   { by: CHAIR, on: '12-18', item: 5, status: 'done' },
 ]
 
-export const builtIn = (year: number): Script => ({
+export const builtIn = (year: number): DemoScript => ({
   committee: '云溪实验学校工会（示例）',
   content: readSource(planText(year), () => BlockId.parse(randomId())),
   meetings: { plan: '工会委员会第二次会议', summary: '工会委员会年终会议', place: '教工之家' },

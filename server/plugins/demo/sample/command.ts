@@ -2,13 +2,13 @@ import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
 import { createSample, fitsOnePlan, SampleStage } from './sample.ts'
 import { tr } from '../../../lib/locale.ts'
 import { command, withData, CliError } from '../../../cli/command.ts'
-import { openPlans, Unreadable } from '../../../cli/read.ts'
+import { openPlans, UnreadablePlanError } from '../../../cli/read.ts'
 import type { ServerPlugin } from '../../types.ts'
 
 /** As an import reads it: without a web page's clutter, and of a collection the first plan. Throws CliError. */
 export async function readOwn(file: string): Promise<PlanContent> {
   const { plans } = await openPlans(file).catch((cause: unknown) => {
-    throw cause instanceof Unreadable ? new CliError(cause.message) : cause
+    throw cause instanceof UnreadablePlanError ? new CliError(cause.message) : cause
   })
   const content = plans.find(({ plan }) => plan.sections.length + plan.monthly.length > 0) ?? plans[0]
   if (!content.blocks.some(({ text }) => text.trim() !== ''))

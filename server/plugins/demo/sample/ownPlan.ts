@@ -7,10 +7,10 @@ import type { DateSpan } from '#shared/record/progress/baseline.ts'
 import { MAX_FIGURE, type ReportContent } from '#shared/record/progress/events.ts'
 import { INVENTED_NOTE } from '#shared/plugins/year/progress/invented.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
-import type { GoalProgress, Row } from '#shared/plugins/year/progress/rows.ts'
+import type { GoalProgress, ProgressRow } from '#shared/plugins/year/progress/rows.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import { cleanName } from '../../../features/people/names.ts'
-import { GUESTS, type SampleReport, type Script } from './script.ts'
+import { GUESTS, type SampleReport, type DemoScript } from './script.ts'
 
 const WORDS = inLanguages({
   'zh-Hans': {
@@ -77,11 +77,11 @@ function resultOf({ measure, comparator, value }: GoalProgress): Partial<ReportC
   return { value: comparator === 'zero' ? 0 : Math.min(Math.abs(value ?? 0), MAX_FIGURE) }
 }
 
-function inventYear({ baseline, rows, budget }: Progress, isOver: boolean): ReturnType<Script['year']> {
+function inventYear({ baseline, rows, budget }: Progress, isOver: boolean): ReturnType<DemoScript['year']> {
   const words = WORDS[baseline.lang]
   const note = INVENTED_NOTE[baseline.lang]
   const members = named('member')
-  const reportOn = (row: Row, index: number): ReportContent => {
+  const reportOn = (row: ProgressRow, index: number): ReportContent => {
     const { key, goal, kind, span, title } = row
     if (goal !== null) return { date: dayIn(baseline.span, 0.95), goal: key, note, ...resultOf(goal) }
     const date =
@@ -117,7 +117,7 @@ function inventYear({ baseline, rows, budget }: Progress, isOver: boolean): Retu
   return { budget: budget.planned === null ? rounded : null, reports }
 }
 
-export function ownPlan({ front, ...rest }: PlanContent, isOver: boolean): Script {
+export function ownPlan({ front, ...rest }: PlanContent, isOver: boolean): DemoScript {
   const { lang, organisation } = readPlan(front, rest.blocks)
   const words = WORDS[lang]
   const lines = rest.blocks.filter(({ text }) => text.trim() !== '')

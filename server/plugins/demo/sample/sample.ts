@@ -22,13 +22,13 @@ import { acceptInvite, createInvite } from '../../../features/people/invitations
 import { renameMember } from '../../../features/people/renaming.ts'
 import { submitEvent } from '../../../features/plans/events.ts'
 import type { EventServices } from '../../../features/plans/hookTypes.ts'
-import { createPlan, type FirstUpdate } from '../../../features/plans/lifecycle.ts'
+import { createStoredPlan, type FirstUpdate } from '../../../features/plans/lifecycle.ts'
 import { validateFirst } from '../../../features/plans/planJobs.ts'
 import { loadProgress } from '../../year/progress/loadProgress.ts'
 import { draftSummaryDoc } from '../../year/progress/summary.ts'
 import { builtIn } from './builtIn.ts'
 import { ownPlan } from './ownPlan.ts'
-import { CHAIR, GUESTS, IN_ENGLISH, type Script } from './script.ts'
+import { CHAIR, GUESTS, IN_ENGLISH, type DemoScript } from './script.ts'
 
 export const SampleStage = z.enum(['draft', 'consultation', 'ballot', 'adopted', 'in-force', 'closed'])
 type SampleStage = z.infer<typeof SampleStage>
@@ -36,7 +36,7 @@ type SampleStage = z.infer<typeof SampleStage>
 type Services = Omit<EventServices, 'relay'>
 
 type Sample = {
-  script: Script
+  script: DemoScript
   doc: Y.Doc
   chair: Session
   /** By their names in script.ts. */
@@ -71,7 +71,7 @@ function firstUpdate(doc: Y.Doc): FirstUpdate | null {
 export const fitsOnePlan = (content: PlanContent): boolean => firstUpdate(docOf(content)) !== null
 
 async function create(sample: Sample): Promise<void> {
-  await createPlan(backdated(sample), sample.chair, sample.plan, required(firstUpdate(sample.doc)))
+  await createStoredPlan(backdated(sample), sample.chair, sample.plan, required(firstUpdate(sample.doc)))
 }
 
 /** Falls back on the first words, for a quote that the text does not hold in one piece. */
@@ -194,7 +194,11 @@ export const sampleYear = (stage: SampleStage, date: Date): number =>
 type Created = { committee: CommitteeId; plan: PlanId }
 
 /** Adds a committee to the store through the operations that the API uses. */
-export async function playScript(services: Services, stage: SampleStage, script: Script): Promise<Created> {
+export async function playScript(
+  services: Services,
+  stage: SampleStage,
+  script: DemoScript,
+): Promise<Created> {
   const { store, now } = services
   const reaches = (one: SampleStage): boolean => hasReached(stage, one)
   const date = new Date(now())

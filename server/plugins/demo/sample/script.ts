@@ -32,7 +32,7 @@ export const IN_ENGLISH = {
 export type SampleReport = ReportContent & { by: string }
 
 /** What happens in a demonstration. */
-export type Script = {
+export type DemoScript = {
   committee: string
   /** Renames the people. Texts and commands still find them by their former names, which `by` uses too. */
   names?: Readonly<Record<string, string>>

@@ -12,7 +12,7 @@ import { attachment } from '../../../http/routes/attachment.ts'
 import { requireFederation } from '../affiliation.ts'
 import { type FileRequest, writeFile } from '../downloads.ts'
 import { loadOverview, loadSubmission } from '../overview.ts'
-import { loadAdopted, requireSubmission, reviewScores, setReturned } from '../submissions.ts'
+import { loadTextInForce, requireSubmission, reviewScores, setReturned } from '../submissions.ts'
 import { actAs } from '../../../features/people/authorize.ts'
 import { requireDates } from '../../../features/plans/dateChecks.ts'
 import { ApiError } from '../../../lib/apiError.ts'
@@ -56,7 +56,7 @@ export function federationRoutes(deps: Deps): Hono {
     const { submission, image } = params()
     const { plan } = await requireSubmission(store, by, submission)
     acquireResponseSlot(deps, c, by.user, by.session, plan)
-    const { record, frozen } = await loadAdopted(store, plan)
+    const { record, frozen } = await loadTextInForce(store, plan)
     // The plan also holds attachments and the images of earlier drafts.
     const file = imageFiles(frozen.document.blocks).includes(image)
       ? await store.files.find(record.id, image)

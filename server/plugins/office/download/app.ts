@@ -4,21 +4,21 @@ import { join, relative } from 'node:path'
 import { build, normalizePath } from 'vite'
 import manifest from '../../../../package.json' with { type: 'json' }
 import { filePaths } from '../../../build/filePaths.ts'
-import { Notices } from '../../../build/notices.ts'
+import { LicenceNotices } from '../../../build/notices.ts'
 
-export const ROOT = join(import.meta.dirname, '../../../..')
+export const PACKAGE_ROOT = join(import.meta.dirname, '../../../..')
 
-const fromRoot = (path: string): string => normalizePath(relative(ROOT, path))
+const fromRoot = (path: string): string => normalizePath(relative(PACKAGE_ROOT, path))
 
 /**
  * Bundles the server into `app/lib`: Windows takes minutes to unpack and scan a node_modules folder. The client, the
  * SQL files and the Caddyfile keep their places in the checkout. Returns the server's licence notices.
  */
 export async function buildApp(app: string, client: string | undefined): Promise<string> {
-  const notices = new Notices()
+  const notices = new LicenceNotices()
   await build({
     configFile: false,
-    root: ROOT,
+    root: PACKAGE_ROOT,
     logLevel: 'warn',
     plugins: [
       filePaths({
@@ -35,8 +35,8 @@ export async function buildApp(app: string, client: string | undefined): Promise
       emptyOutDir: true,
       rolldownOptions: {
         input: {
-          launch: join(ROOT, 'server/plugins/office/launcher/launch.ts'),
-          gongni: join(ROOT, 'server/plugins/office/launcher/command.ts'),
+          launch: join(PACKAGE_ROOT, 'server/plugins/office/launcher/launch.ts'),
+          gongni: join(PACKAGE_ROOT, 'server/plugins/office/launcher/command.ts'),
         },
         // Piscina starts its threads from a file of its own.
         external: ['piscina'],
@@ -45,15 +45,16 @@ export async function buildApp(app: string, client: string | undefined): Promise
       },
     },
   })
-  notices.add(join(ROOT, 'node_modules/piscina'))
+  notices.add(join(PACKAGE_ROOT, 'node_modules/piscina'))
   const copied = ['server/**/{*.sql,Caddyfile}', 'node_modules/piscina/{package.json,dist/**/*.{js,mjs}}']
-  for (const file of globSync(copied, { cwd: ROOT })) cpSync(join(ROOT, file), join(app, file))
+  for (const file of globSync(copied, { cwd: PACKAGE_ROOT }))
+    cpSync(join(PACKAGE_ROOT, file), join(app, file))
 
   const dist = join(app, 'dist')
   if (client === undefined)
     await build({
-      configFile: join(ROOT, 'vite.config.ts'),
-      root: join(ROOT, 'client'),
+      configFile: join(PACKAGE_ROOT, 'vite.config.ts'),
+      root: join(PACKAGE_ROOT, 'client'),
       logLevel: 'warn',
       build: { outDir: dist },
     })

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { extract } from 'tar'
 import { z } from 'zod'
-import { ROOT } from './app.ts'
+import { PACKAGE_ROOT } from './app.ts'
 
 const Versioned = z.object({ version: z.string(), integrity: z.string().optional() })
 const Lock = z.object({ packages: z.record(z.string(), z.unknown()) })
@@ -16,10 +16,10 @@ export async function nodePackage(
   name: string,
   scratch: string,
 ): Promise<{ folder: string; version: string }> {
-  const { packages } = Lock.parse(readJson(join(ROOT, 'package-lock.json')))
+  const { packages } = Lock.parse(readJson(join(PACKAGE_ROOT, 'package-lock.json')))
   const { version, integrity } = Versioned.parse(packages[`node_modules/${name}`])
   const folder = join(scratch, name)
-  const found = [join(ROOT, 'node_modules', name), folder].find((one) => {
+  const found = [join(PACKAGE_ROOT, 'node_modules', name), folder].find((one) => {
     const manifest = join(one, 'package.json')
     return existsSync(manifest) && Versioned.parse(readJson(manifest)).version === version
   })

@@ -5,7 +5,7 @@ export const MOVE_MS = 60_000
 type Move = { secrets: readonly string[]; client: string; at: number }
 
 /** One-time secrets that carry a browser's sessions from the http origin to the https one. They live in memory. */
-export class Moves {
+export class SessionTransfers {
   private readonly pending = new Map<string, Move>()
   private readonly now: () => number
 

@@ -8,7 +8,7 @@ import { ApiError } from '../../../lib/apiError.ts'
 import { clientAddressResolver } from '../../../lib/clientAddress.ts'
 import type { FailedAttemptLimiter } from '../../../ops/limits/failedAttemptLimiter.ts'
 import { RateLimiter } from '../../../ops/limits/rateLimiter.ts'
-import { Moves } from './moves.ts'
+import { SessionTransfers } from './moves.ts'
 import { isOnLanHttps, sessionSecrets, setSessionCookies } from '../../../http/routes/auth.ts'
 import { apiRouter } from '../../../http/routes/router.ts'
 import { meOf } from '../../../http/routes/session.ts'
@@ -17,7 +17,7 @@ import { meOf } from '../../../http/routes/session.ts'
 export function httpsRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
   const { store, relay, https, now } = deps
   const { routes, handle } = apiRouter(deps)
-  const moves = new Moves(now)
+  const moves = new SessionTransfers(now)
   const rate = new RateLimiter(MAX_LOGINS_PER_MINUTE, now)
   const clientOf = clientAddressResolver(deps.trustedProxies ?? [])
 

@@ -11,12 +11,12 @@ import { restart } from '../../../lib/restart.ts'
 import { type Network, startServer } from '../../../startServer.ts'
 import { PLUGINS } from '../../index.ts'
 import { prepareFolder } from '../../../store/backup/prepareFolder.ts'
-import { setAside } from '../../../store/backup/swap.ts'
+import { setDatabaseAside } from '../../../store/backup/swap.ts'
 import { openStore } from '../../../store/open.ts'
 import { lockForServer } from '../../../store/sqlite/folderLock.ts'
 import { Autostart } from './autostart.ts'
 import { applyUserFolder, ownInstallation } from './environment.ts'
-import { type StartFailure, startFailure, type Step } from './failures.ts'
+import { type StartFailure, startFailure, type LaunchStep } from './failures.ts'
 import { OfficeHttps } from './officeHttps.ts'
 import { OfficeNetwork } from './officeNetwork.ts'
 import { requireOwnAccount } from './ownAccount.ts'
@@ -33,7 +33,7 @@ const report = (message: StartFailure | 'started'): Promise<unknown> =>
   new Promise((resolve) => (process.send === undefined ? resolve(null) : process.send(message, resolve)))
 
 /** Runs one step of the start, or reports its failure and exits. */
-async function attempt<T>(step: Step, work: () => T | Promise<T>, port?: number): Promise<T> {
+async function attempt<T>(step: LaunchStep, work: () => T | Promise<T>, port?: number): Promise<T> {
   try {
     return await work()
   } catch (cause) {
@@ -58,7 +58,7 @@ async function prepareData(): Promise<void> {
     const isUnreadable = errorCode(cause) === 'ERR_SQLITE_ERROR' && failureCode(cause) === 'DAMAGED'
     if (errorCode(cause) !== 'THIN_BACKUP' && !isUnreadable) throw cause
     console.error(cause)
-    await setAside(data, Date.now())
+    await setDatabaseAside(data, Date.now())
   })
 }
 

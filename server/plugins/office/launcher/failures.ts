@@ -4,9 +4,9 @@ import { configFile } from './environment.ts'
 /** Why the server did not start. The sentence is in Chinese under any locale, like the rest of the download. */
 export type StartFailure = { sentence: string; isLocked: boolean }
 
-export type Step = 'folder' | 'config' | 'backup' | 'listen' | 'other'
+export type LaunchStep = 'folder' | 'config' | 'backup' | 'listen' | 'other'
 
-function sentenceFor(step: Step, cause: unknown, data: string, port: number): string {
+function sentenceFor(step: LaunchStep, cause: unknown, data: string, port: number): string {
   const detail = errorMessage(cause).replaceAll(/\s+/g, ' ')
   const code = failureCode(cause)
   if (step === 'config') return `${configFile(data)} 里的设置有误，请改正或删除这个文件后再试（${detail}）。`
@@ -23,7 +23,7 @@ function sentenceFor(step: Step, cause: unknown, data: string, port: number): st
   return `共拟没能启动，请把这句话告诉懂电脑的同事（${detail}）。`
 }
 
-export const startFailure = (step: Step, cause: unknown, data: string, port = 0): StartFailure => ({
+export const startFailure = (step: LaunchStep, cause: unknown, data: string, port = 0): StartFailure => ({
   sentence: sentenceFor(step, cause, data, port),
   isLocked: failureCode(cause) === 'FOLDER_LOCKED',
 })

@@ -10,7 +10,7 @@ import { Locale } from '#shared/record/reminders/robot.ts'
 import { settingsChanges, type SettingsStatus } from '#shared/plugins/office/settings.ts'
 import { PLAIN_SETTINGS } from '#shared/wire/routes/server.ts'
 import { PLAIN_WORDS, type PlainWords } from './plainWords.ts'
-import { type Access, isSecret } from './running.ts'
+import { type LauncherAccess, isSecret } from './running.ts'
 import type { SettingsActions } from './settingsActions.ts'
 
 type Markup = ReturnType<typeof html>
@@ -93,7 +93,7 @@ function settingsPage(view: View, status: SettingsStatus, hasFailed = false): Ma
 }
 
 export function plainSettings(
-  access: Access,
+  access: LauncherAccess,
   actions: SettingsActions,
   onFault: (cause: unknown) => void,
 ): Hono {

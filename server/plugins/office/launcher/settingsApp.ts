@@ -16,18 +16,18 @@ import { errorResponse } from '../../../http/routes/errors.ts'
 import { ApiError } from '../../../lib/apiError.ts'
 import { errorCode } from '../../../lib/errors.ts'
 import { plainSettings } from './plainSettings.ts'
-import { type Access, isSecret, settingsOrigin } from './running.ts'
+import { type LauncherAccess, isSecret, settingsOrigin } from './running.ts'
 import type { SettingsActions } from './settingsActions.ts'
 
 /** Defeats DNS rebinding. */
 const requireOwnHost =
-  (access: Access): MiddlewareHandler =>
+  (access: LauncherAccess): MiddlewareHandler =>
   async (c, next) =>
     `http://${c.req.header('host')}` === settingsOrigin(access) ? next() : errorResponse(c, 'foreign-origin')
 
 /** Keeps out any other page, the committee's own included. */
 const requireOwnPage =
-  (access: Access): MiddlewareHandler =>
+  (access: LauncherAccess): MiddlewareHandler =>
   async (c, next) => {
     const own = settingsOrigin(access)
     const origin = c.req.header('origin') ?? (c.req.method === 'GET' ? own : null)
@@ -36,7 +36,7 @@ const requireOwnPage =
 
 /** Other users of this computer can reach loopback too, but cannot read the data folder. */
 const requireSecret =
-  (access: Access): MiddlewareHandler =>
+  (access: LauncherAccess): MiddlewareHandler =>
   async (c, next) => {
     const [, given = ''] = /^Bearer (.*)$/.exec(c.req.header('authorization') ?? '') ?? []
     c.header('cache-control', 'no-store')
@@ -45,7 +45,7 @@ const requireSecret =
 
 /** `access.port` is read on each request, since it is known only once the listener is up. */
 export function makeSettingsApp(
-  access: Access,
+  access: LauncherAccess,
   actions: SettingsActions,
   dist: string | null,
   onFault: (cause: unknown) => void,

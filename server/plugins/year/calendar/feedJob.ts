@@ -3,7 +3,7 @@ import type { PlanId } from '#shared/plan/ids.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
 import { buildBaseline } from '#shared/plugins/year/progress/baseline/build.ts'
-import type { RosterEntry } from '#shared/plugins/year/progress/owners.ts'
+import type { PossibleOwner } from '#shared/plugins/year/progress/owners.ts'
 import { rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import type { ProgressState } from '#shared/record/progress/state.ts'
 import { decode, type EncodedText } from '../../../store/text/textJobs.ts'
@@ -18,7 +18,7 @@ export function renderFeed({
   sources,
   roster,
   ...options
-}: FeedOptions & { sources: FeedSource[]; roster: RosterEntry[] }): string {
+}: FeedOptions & { sources: FeedSource[]; roster: PossibleOwner[] }): string {
   const adoptedOn = options.now.toISOString().slice(0, 10)
   const plans = sources.map((source) => {
     const isDraft = 'draft' in source

@@ -20,7 +20,7 @@ const OPTIONS = {
 } as const
 
 /** `summary PLAN`: prints a fresh draft as Markdown, and stores nothing. A flag replaces the outline's stored answer. */
-export const summary = command(OPTIONS, ({ config, values, positionals }) => {
+export const summaryCommand = command(OPTIONS, ({ config, values, positionals }) => {
   const { highlight, honour, shortcoming, priority, photos } = values
   const answers = SummaryAnswers.safeParse({
     ...(highlight && { highlights: highlight }),

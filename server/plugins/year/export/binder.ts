@@ -3,9 +3,9 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import {
   type DeferredImage,
   type ImageSource,
-  withImages,
+  streamWithImages,
 } from '#shared/documents/export/docx/deferredImages.ts'
-import { evidenceOf, filesOf } from '#shared/plugins/year/binder/attachments.ts'
+import { evidenceOf, readableFiles } from '#shared/plugins/year/binder/attachments.ts'
 import type { Material, MaterialsRequest } from '#shared/documents/papers/materials.ts'
 import { UPRIGHT } from '#shared/plan/files/exif.ts'
 import { type Bytes, type FileContent, type FileHash, isImageType } from '#shared/plan/files/file.ts'
@@ -95,7 +95,7 @@ export async function loadBinder(
   }
   const { role } = viewer
   const attached = [
-    ...progress.reports.flatMap((report) => filesOf(report, role)),
+    ...progress.reports.flatMap((report) => readableFiles(report, role)),
     ...(progress.scores?.rows ?? []).flatMap((row) => evidenceOf(row, role)),
   ]
   const wanted = new Map(documents.map(({ plan }) => [plan.id, plan.updates.flatMap(filesInUpdate)]))
@@ -106,7 +106,7 @@ export async function loadBinder(
 
 /** The file with its photos as they were uploaded. */
 export const streamBinder = (store: Store, outline: Uint8Array): AsyncGenerator<Bytes> =>
-  withImages(outline, async (source) => {
+  streamWithImages(outline, async (source) => {
     const image = await readImage(store, source)
     return image && (image.orientation === UPRIGHT ? image.bytes : image.write(UPRIGHT))
   })

@@ -30,7 +30,7 @@ export async function progressSheets(store: Store, plan: PlanId, viewer: Viewer)
 }
 
 /** Every viewer gets these, because a file shows only the figures of its own text. */
-export async function keptBudgets(store: Store, plan: PlanId): Promise<KeptBudgets | null> {
+export async function storedKeptBudgets(store: Store, plan: PlanId): Promise<KeptBudgets | null> {
   const baseline = await loadBaseline(store, plan)
   return baseline && keptBudgetsOf(baseline, plan)
 }

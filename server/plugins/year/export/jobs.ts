@@ -5,8 +5,8 @@ import {
   type BinderSource,
   writeBinder,
 } from '#shared/plugins/year/binder/writeBinder.ts'
-import { type MaterialsJob, sourceOf } from '../../../features/export/exportJob.ts'
-import { docOf } from '../../../store/text/apply.ts'
+import { type MaterialsJob, exportSourceOf } from '../../../features/export/exportJob.ts'
+import { docOfLog } from '../../../store/text/apply.ts'
 
 export { writeScoreSheet } from '#shared/plugins/year/export/scoreSheet.ts'
 
@@ -18,7 +18,7 @@ export type BinderJob = Omit<BinderSource, 'documents'> & {
 export async function runBinderJob({ documents: stored, now, ...source }: BinderJob): Promise<ExportedFile> {
   const documents = stored.map(({ plan, record, ...rest }) => ({
     ...rest,
-    source: { ...sourceOf(plan, docOf(plan.id, plan.updates), now), ...record },
+    source: { ...exportSourceOf(plan, docOfLog(plan.id, plan.updates), now), ...record },
   }))
   try {
     return await writeBinder({ ...source, documents })

@@ -6,17 +6,22 @@ import { dueDay, itemRanges, type MonthRange, planRange } from '#shared/plan/cal
 import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { unsaidFields } from '#shared/reading/budget/kept.ts'
-import type { Costs, Entry } from '#shared/reading/budget/total.ts'
+import type { Costs, BudgetEntry } from '#shared/reading/budget/total.ts'
 import { type Adoption, adoptionLines } from '../adoption.ts'
 import { printable } from '../characters.ts'
 import { LABELS } from '../labels.ts'
-import type { Loss } from '../losses.ts'
+import type { ExportLoss } from '../losses.ts'
 import { asidesOf, goalRow, itemRow, type SheetRow } from '../rows.ts'
 
 /** Nothing is added up in a calendar, so every budget is given in words. */
 const NO_COSTS: Costs = new Map()
 
-function describe(entry: Entry, row: SheetRow, { lang, title }: Plan, adopted: readonly string[]): string {
+function describe(
+  entry: BudgetEntry,
+  row: SheetRow,
+  { lang, title }: Plan,
+  adopted: readonly string[],
+): string {
   const { columns, colon } = LABELS[lang]
   const lines = (['target', 'deadline', 'time', 'owners', 'amount', 'notes'] as const)
     .filter((column) => row[column])
@@ -68,11 +73,11 @@ export function writeIcs(
   now: Date,
   adoption?: Adoption,
   locale?: string,
-): { text: string; losses: Loss[] } {
+): { text: string; losses: ExportLoss[] } {
   const { lang } = plan
   const adopted = adoption ? adoptionLines(adoption, lang, locale) : []
   const calendar = createCalendar(plan.title)
-  const losses = new Set<Loss>()
+  const losses = new Set<ExportLoss>()
   const counts = new Map<string, number>()
   const addEvent = (
     source: Goal | MonthlyItem,

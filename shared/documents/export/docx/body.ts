@@ -13,14 +13,14 @@ import { type ImageFiles, imageParagraph } from './image.ts'
 import { withLayout } from './layout.ts'
 import type { ListReference, WordNumbering } from './numbering.ts'
 import { CHARACTER, HEADING_STYLES, NO_INDENT, SIZE } from './officialStyles.ts'
-import { inlineContent, type Marker, textRuns } from './runs.ts'
+import { inlineContent, type RunInsertion, textRuns } from './runs.ts'
 import { wordTable } from './table.ts'
 import type { Typography } from './typography.ts'
 
 export type BodyContext = {
   typography: Typography
   numbering: WordNumbering
-  markers: ReadonlyMap<TextBlock, readonly Marker[]>
+  markers: ReadonlyMap<TextBlock, readonly RunInsertion[]>
   /** The style of plain paragraphs. */
   style: 'BodyText' | 'TableText' | 'TableHeading'
   width: number

@@ -10,8 +10,8 @@ import type { RenderedDocument, TextBlock } from '#shared/reading/render/tree.ts
 import { printable } from '../characters.ts'
 import type { ExportThread, TextPosition } from '../comments.ts'
 import { LABELS } from '../labels.ts'
-import { paragraphsOf } from '../printedRanges.ts'
-import { type Marker, textRuns } from './runs.ts'
+import { printedParagraphs } from '../printedRanges.ts'
+import { type RunInsertion, textRuns } from './runs.ts'
 
 /** The library writes the resolved states only if some comment names a parent. It writes no link for this one. */
 const NO_PARENT = -1
@@ -25,20 +25,20 @@ export function wordComments(
   { blocks, lang }: RenderedDocument,
   threads: readonly ExportThread[],
   timeZone?: string,
-): { comments: ICommentOptions[]; markers: Map<TextBlock, Marker[]> } {
+): { comments: ICommentOptions[]; markers: Map<TextBlock, RunInsertion[]> } {
   const labels = LABELS[lang]
   const clock = new Intl.DateTimeFormat('sv-SE', { dateStyle: 'short', timeStyle: 'medium', timeZone })
-  const paragraphs = paragraphsOf(blocks)
+  const paragraphs = printedParagraphs(blocks)
   const byId = Map.groupBy(paragraphs, ({ id }) => id)
   const find = (position?: TextPosition): { block: TextBlock; offset: number } | undefined => {
     const found = position && byId.get(position.block)?.[position.paragraph]
     return position && found && { block: found.block, offset: position.offset }
   }
   const comments: ICommentOptions[] = []
-  const markers = new Map<TextBlock, Marker[]>()
+  const markers = new Map<TextBlock, RunInsertion[]>()
   const mark = (
     { block, offset }: { block: TextBlock; offset: number },
-    children: Marker['children'],
+    children: RunInsertion['children'],
   ): void => {
     markers.set(block, [...(markers.get(block) ?? []), { offset, children }])
   }

@@ -2,7 +2,7 @@
 import { strFromU8, strToU8, type Unzipped } from 'fflate'
 import {
   encodeStamp,
-  type Stamp,
+  type WordStamp,
   STAMP_NAMESPACE,
   STAMP_PROPERTY,
 } from '#shared/reading/inputs/docx/stamp.ts'
@@ -37,7 +37,7 @@ export function addCustomXml(files: Unzipped, item: 1 | 2, namespace: string, xm
 }
 
 /** Writes the stamp twice, in case a word processor drops custom XML or custom properties. */
-export function addStamp(files: Unzipped, stamp: Stamp): void {
+export function addStamp(files: Unzipped, stamp: WordStamp): void {
   addCustomXml(files, 2, STAMP_NAMESPACE, `<stamp xmlns="${STAMP_NAMESPACE}">${encodeStamp(stamp)}</stamp>`)
   const text = encodeStamp(stamp.data.length > MAX_PROPERTIES_LENGTH ? { ...stamp, data: '' } : stamp)
   // Word cuts a property off at 255 characters.

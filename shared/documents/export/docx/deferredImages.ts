@@ -24,7 +24,7 @@ function sourceOf(path: string, part: Uint8Array): ImageSource | null {
 export type LoadImage = (source: ImageSource, position: number, count: number) => Promise<Uint8Array | null>
 
 /** The finished file, in chunks. */
-export async function* withImages(outline: Uint8Array, load: LoadImage): AsyncGenerator<Bytes> {
+export async function* streamWithImages(outline: Uint8Array, load: LoadImage): AsyncGenerator<Bytes> {
   const parts = Object.entries(unzipSync(outline))
     .filter(([path]) => !path.endsWith('/'))
     .map(([path, bytes]) => ({ path, bytes, source: sourceOf(path, bytes) }))

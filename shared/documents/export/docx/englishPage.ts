@@ -6,9 +6,10 @@ import { A4 } from './officialStyles.ts'
 import { textRuns } from './runs.ts'
 
 /** One inch. */
-const MARGIN = 1440
+const MARGIN_TWIPS = 1440
 
-export const englishWidthOf = (landscape: boolean): number => (landscape ? A4.height : A4.width) - 2 * MARGIN
+export const englishWidthOf = (landscape: boolean): number =>
+  (landscape ? A4.height : A4.width) - 2 * MARGIN_TWIPS
 
 /** `note` is at the left of every page's foot, and the number at the right. */
 export function englishPage(
@@ -29,7 +30,7 @@ export function englishPage(
     properties: {
       page: {
         size: { ...A4, orientation: landscape ? 'landscape' : 'portrait' },
-        margin: { top: MARGIN, bottom: MARGIN, left: MARGIN, right: MARGIN },
+        margin: { top: MARGIN_TWIPS, bottom: MARGIN_TWIPS, left: MARGIN_TWIPS, right: MARGIN_TWIPS },
       },
     },
     footers: { default: new Footer({ children: [footer] }) },

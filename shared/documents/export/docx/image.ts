@@ -1,5 +1,5 @@
 import { ImageRun, Paragraph } from 'docx'
-import { ORIENTATIONS, swapsSides, UPRIGHT } from '#shared/plan/files/exif.ts'
+import { EXIF_ORIENTATIONS, swapsSides, UPRIGHT } from '#shared/plan/files/exif.ts'
 import { type FileContent, type FileHash, isImageType } from '#shared/plan/files/file.ts'
 import { parseImage } from '#shared/plan/files/imageFormats.ts'
 import { imageLabel, printedSize } from '#shared/plan/blocks/image.ts'
@@ -21,7 +21,7 @@ function imageRun(image: ImageBlock, file: ImageFile | undefined, maxWidth: numb
     'bytes' in file
       ? parseImage(file.type, file.bytes)
       : { ...file, write: () => placeholder({ plan: file.plan, hash: image.file }) }
-  const { flip, rotation } = ORIENTATIONS[orientation - 1] ?? {}
+  const { flip, rotation } = EXIF_ORIENTATIONS[orientation - 1] ?? {}
   const { width, height } = printedSize(image, maxWidth / TWIPS_PER_PIXEL)
   const sides = swapsSides(orientation) ? { width: height, height: width } : { width, height }
   return new ImageRun({

@@ -1,6 +1,6 @@
 import type { IParagraphOptions, ISectionOptions, ITableBordersOptions } from 'docx'
 import { NOTE_INDENTS, type NoticePart } from '#shared/reading/reader/frontMatter.ts'
-import type { Layout } from '#shared/reading/render/layout.ts'
+import type { PrintLayout } from '#shared/reading/render/layout.ts'
 import { A4, CHARACTER, NO_INDENT } from './officialStyles.ts'
 import type { Typography } from './typography.ts'
 
@@ -27,7 +27,7 @@ function partLayout(part: NoticePart, { alignment }: IParagraphOptions, line: nu
 /** Adds a form's layout to the options that a paragraph has anyway. */
 export function withLayout(
   options: IParagraphOptions,
-  layout: Layout | undefined,
+  layout: PrintLayout | undefined,
   { line, leading }: Typography,
 ): IParagraphOptions {
   if (layout === undefined) return options
@@ -60,9 +60,9 @@ export const CUT_LINES: ITableBordersOptions = {
   insideVertical: NONE,
 }
 
-const MARGIN = { top: 720, bottom: 480, left: 1000, right: 1000 }
+const PAGE_MARGINS = { top: 720, bottom: 480, left: 1000, right: 1000 }
 
 export const SLIPS_PAGE: Omit<ISectionOptions, 'children'> = {
-  properties: { page: { size: A4, margin: MARGIN } },
+  properties: { page: { size: A4, margin: PAGE_MARGINS } },
 }
-export const SLIPS_WIDTH = A4.width - MARGIN.left - MARGIN.right
+export const SLIPS_WIDTH = A4.width - PAGE_MARGINS.left - PAGE_MARGINS.right

@@ -1,5 +1,5 @@
 import type { ILevelsOptions, INumberingOptions } from 'docx'
-import { printChinese, valueOf } from '#shared/plan/numbering/numerals.ts'
+import { printChinese, numeralValue } from '#shared/plan/numbering/numerals.ts'
 import { BODY_INDENT, HEADING_STYLES, OUTLINE_LIST } from './officialStyles.ts'
 import type { Typography } from './typography.ts'
 
@@ -16,7 +16,7 @@ function parseNumber(number: string, level: number): { pattern: Pattern; value: 
   if (match === null) return null
   const [, before, numeral = '', after, space] = match
   const circled = '①②③④⑤⑥⑦⑧⑨⑩'.indexOf(numeral) + 1
-  const value = circled || (valueOf(numeral) ?? 0)
+  const value = circled || (numeralValue(numeral) ?? 0)
   const isDecimal = numeral === String(value)
   if (circled === 0 && !isDecimal && numeral !== printChinese(value)) return null
   const format = circled > 0 ? 'decimalEnclosedCircle' : isDecimal ? 'decimal' : 'chineseCounting'

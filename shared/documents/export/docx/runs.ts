@@ -6,12 +6,12 @@ import {
   Tab,
   TextRun,
 } from 'docx'
-import type { Run } from '#shared/reading/render/tree.ts'
+import type { RenderedRun } from '#shared/reading/render/tree.ts'
 import { printable } from '../characters.ts'
 import { RED } from './officialStyles.ts'
 
 /** Elements to insert at an offset in a paragraph's text. */
-export type Marker = { offset: number; children: ParagraphChild[] }
+export type RunInsertion = { offset: number; children: ParagraphChild[] }
 
 /** Also splits after "{", because the library replaces its own {placeholders} anywhere in the XML. */
 export const textRuns = (text: string, format: IRunOptions = {}): TextRun[] =>
@@ -24,7 +24,7 @@ export const textRuns = (text: string, format: IRunOptions = {}): TextRun[] =>
     })
 
 function formatted(
-  { bold, italic, underline, strike, highlight, superscript, subscript, red, href }: Run,
+  { bold, italic, underline, strike, highlight, superscript, subscript, red, href }: RenderedRun,
   text: string,
   size: number | undefined,
 ): ParagraphChild[] {
@@ -48,8 +48,8 @@ function formatted(
 
 /** `size` is in half-points. */
 export function inlineContent(
-  runs: readonly Run[],
-  markers: readonly Marker[],
+  runs: readonly RenderedRun[],
+  markers: readonly RunInsertion[],
   size?: number,
 ): ParagraphChild[] {
   const pending = markers.toSorted((a, b) => a.offset - b.offset)

@@ -1,7 +1,7 @@
 import { convertMillimetersToTwip as mm, Paragraph, Table, TableCell, TableRow } from 'docx'
-import { sum } from '#shared/plan/blocks/columns.ts'
+import { plainSum } from '#shared/plan/blocks/columns.ts'
 import type { LaidOut } from '#shared/reading/render/layout.ts'
-import type { Table as RenderedTable, TableCell as RenderedCell } from '#shared/reading/render/tree.ts'
+import type { RenderedTable, TableCell as RenderedCell } from '#shared/reading/render/tree.ts'
 import { columnShares, contentEms } from '../pages.ts'
 import { tableGrid } from '../tableGrid.ts'
 import { CUT_LINES } from './layout.ts'
@@ -24,9 +24,11 @@ export function wordTable(
   const em = tableSize * 10
   const { rowHeight, cutLines } = table.layout ?? {}
   const shares = columnShares(table, available / em)
-  const widths = shares.map((share) => Math.max(MIN_COLUMN, Math.floor((share * available) / sum(shares))))
+  const widths = shares.map((share) =>
+    Math.max(MIN_COLUMN, Math.floor((share * available) / plainSum(shares))),
+  )
   const padding = widths.some((width) => width < 2 * em + 2 * PADDING) ? NARROW_PADDING : PADDING
-  const widthOf = (column: number, span: number): number => sum(widths.slice(column, column + span))
+  const widthOf = (column: number, span: number): number => plainSum(widths.slice(column, column + span))
   const isTall = (cell: RenderedCell): boolean =>
     cell.blocks.length > TALL_ROW ||
     contentEms(cell) * em > TALL_ROW * (widthOf(cell.column, cell.columnSpan) - 2 * padding)
@@ -53,7 +55,7 @@ export function wordTable(
   return new Table({
     rows,
     columnWidths: widths,
-    width: { size: sum(widths), type: 'dxa' },
+    width: { size: plainSum(widths), type: 'dxa' },
     borders: cutLines ? CUT_LINES : undefined,
     layout: 'fixed',
     alignment: 'center',

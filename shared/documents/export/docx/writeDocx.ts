@@ -7,7 +7,7 @@ import { walk } from '#shared/reading/render/walk.ts'
 import { printable } from '../characters.ts'
 import type { ExportThread } from '../comments.ts'
 import { hasCompactHead } from '../compactHead.ts'
-import { sectionsOf } from '../pages.ts'
+import { pageSectionsOf } from '../pages.ts'
 import { writeBody } from './body.ts'
 import { wordComments } from './comments.ts'
 import { readPart } from './customParts.ts'
@@ -86,7 +86,7 @@ function annexBookmarks(blocks: readonly RenderedBlock[]): [TextBlock, string][]
 function writePart(part: DocxPart, head: Head, numbering: WordNumbering, isLast: boolean) {
   const { threads = [], files, slips, number } = part
   const typography = TYPOGRAPHY[head.lang]
-  const sections = sectionsOf(part.blocks, part.landscape ? 'landscape' : 'portrait')
+  const sections = pageSectionsOf(part.blocks, part.landscape ? 'landscape' : 'portrait')
   const printed = { ...head, blocks: sections.flatMap(({ blocks }) => blocks) }
   const { comments, markers } = wordComments(printed, threads, part.timeZone)
   const top = [...walk(printed.blocks)].find((block) => 'runs' in block)

@@ -5,7 +5,7 @@ import { Key } from '#shared/record/progress/events.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import { seesAllPlans } from '#shared/record/visibility.ts'
 import { Account, InviteRow, LoginMade, Me } from '#shared/wire/api.ts'
-import { Deadline, Returned, Year } from '../schemas.ts'
+import { SubmissionDeadline, Returned, Year } from '../schemas.ts'
 import { Empty, Name, PlanParams, TokenBody } from '#shared/wire/fields.ts'
 import type { RouteGroup } from '#shared/wire/route.ts'
 
@@ -55,7 +55,7 @@ export type SubmissionStatus = z.infer<typeof SubmissionStatus>
 
 const Deadlines = z.object({
   federation: z.string(),
-  deadlines: z.array(Deadline.extend({ isSubmitted: z.boolean() })),
+  deadlines: z.array(SubmissionDeadline.extend({ isSubmitted: z.boolean() })),
 })
 export type Deadlines = z.infer<typeof Deadlines>
 

@@ -2,15 +2,21 @@ import { z } from 'zod'
 import { MAX_YEAR, MEDIA_TYPES, MIN_YEAR } from '#shared/documents/export/formats.ts'
 import { FILE_MEDIA_TYPES, FileHash } from '#shared/plan/files/file.ts'
 import { MAX_SCORES, ScoreList } from '#shared/record/progress/events.ts'
-import { Reason } from '#shared/record/progress/scoreEvents.ts'
+import { ScoreReason } from '#shared/record/progress/scoreEvents.ts'
 import { seesAllPlans } from '#shared/record/visibility.ts'
-import { Deadline, MAX_RETURN_LENGTH, Overview, SubmissionDetail, WorkbookRequest } from '../schemas.ts'
+import {
+  SubmissionDeadline,
+  MAX_RETURN_LENGTH,
+  Overview,
+  SubmissionDetail,
+  WorkbookRequest,
+} from '../schemas.ts'
 import { Empty } from '#shared/wire/fields.ts'
 import type { RouteGroup } from '#shared/wire/route.ts'
 
 const SubmissionParams = z.object({ submission: z.string().regex(/^[\w-]{22}$/) })
 const Link = z.object({ path: z.string(), expiresAt: z.number() })
-const ReviewedScore = ScoreList.element.extend({ reason: Reason.optional() })
+const ReviewedScore = ScoreList.element.extend({ reason: ScoreReason.optional() })
 const byStaff = { auth: 'session', role: seesAllPlans } as const
 
 /** What a federation's chair and members can do with submissions. No other route reads another committee's plans. */
@@ -71,7 +77,7 @@ export const federationApi = {
     method: 'PUT',
     path: '/federation/deadlines',
     summary: "Set the last day for a year's documents of one category; null removes it",
-    body: Deadline.extend({ date: Deadline.shape.date.nullable() }),
+    body: SubmissionDeadline.extend({ date: SubmissionDeadline.shape.date.nullable() }),
     response: Empty,
   },
   wordLink: {

@@ -6,11 +6,11 @@ import { laidOut } from '#shared/reading/render/layout.ts'
 import type { RenderedBlock } from '#shared/reading/render/tree.ts'
 import { formatSpan, formatWhen } from '../progress/format.ts'
 import type { Progress } from '../progress/rollUp.ts'
-import type { Row } from '../progress/rows.ts'
+import type { ProgressRow } from '../progress/rows.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
 import {
-  type Cell,
+  type PaperCell,
   cell,
   grid,
   label,
@@ -19,11 +19,11 @@ import {
   prose,
   title,
 } from '#shared/documents/papers/blocks.ts'
-import { WORDS } from '#shared/documents/papers/words.ts'
+import { PAPER_WORDS } from '#shared/documents/papers/words.ts'
 import { attachmentRows, type Attachments, form, formRow, photosOf } from './attachments.ts'
 import { BINDER_WORDS } from './words.ts'
 
-export type Activity = { row: Row; report: Report; when: string; attachments: Attachments }
+export type Activity = { row: ProgressRow; report: Report; when: string; attachments: Attachments }
 
 /** Something took place. A postponement, a bare figure for a goal and a receipt are no activities. */
 function isActivity(report: Report): boolean {
@@ -39,7 +39,12 @@ const isBare = ({ report: { participants, note, sentence, honour }, attachments 
   participants === undefined && !note && !sentence && !honour && attachments.files.length === 0
 
 /** Work that was ticked as planned has only its planned time, or '' without one: nobody entered a day. */
-export function whenOf(report: Report, row: Row | null, lang: Plan['lang'], locale?: string): string {
+export function activityDate(
+  report: Report,
+  row: ProgressRow | null,
+  lang: Plan['lang'],
+  locale?: string,
+): string {
   if (!report.asPlanned) return formatDate(report.date, lang, locale)
   const span = (row?.occurrences.find(({ key }) => key === report.work) ?? row)?.span
   if (!span) return ''
@@ -53,7 +58,7 @@ export function activitiesOf(
   attachmentsOf: (report: Report) => Attachments,
   locale?: string,
 ): Activity[] {
-  const rowOf = new Map<Report, Row>()
+  const rowOf = new Map<Report, ProgressRow>()
   // A report on both work and a goal is listed under the work.
   for (const row of [...rows, ...hidden])
     for (const report of row.reports) if (row.kind !== 'goal' || !rowOf.has(report)) rowOf.set(report, row)
@@ -73,20 +78,20 @@ export function activitiesOf(
       honour: told('honour'),
     }
     const attachments = { ...attachmentsOf(first), files: all.flatMap((one) => attachmentsOf(one).files) }
-    return { row, report, when: whenOf(report, row, baseline.lang, locale), attachments }
+    return { row, report, when: activityDate(report, row, baseline.lang, locale), attachments }
   })
 }
 
 const titleOf = ({ row, report }: Activity, lang: Plan['lang']): string =>
   row.title +
-  (report.status === 'under-way' ? WORDS[lang].aside(PROGRESS_WORDS[lang].status['under-way']) : '')
+  (report.status === 'under-way' ? PAPER_WORDS[lang].aside(PROGRESS_WORDS[lang].status['under-way']) : '')
 
 const subheading = (text: string): RenderedBlock =>
   laidOut({ ...heading(text, 1), align: 'left' as const }, { flush: true, before: 0.6, points: POINTS.small })
 
 /** One line for each row, with its times. */
 function tickList(ticks: readonly Activity[], lang: Plan['lang']): RenderedBlock[] {
-  const { item, aside } = WORDS[lang]
+  const { item, aside } = PAPER_WORDS[lang]
   const { separator } = PROGRESS_WORDS[lang]
   return [...Map.groupBy(ticks, (one) => titleOf(one, lang))].map(([name, own], index) => {
     const times = [...new Set(own.map(({ when }) => when))].filter(Boolean).join(separator)
@@ -127,7 +132,7 @@ export function activityList(activities: readonly Activity[], lang: Plan['lang']
   return { blocks: [title([words.list]), ...table, ...others, ...tickList(ticks, lang)] }
 }
 
-const fields = (...pairs: [name: string, text: string | undefined][]): Cell[][] =>
+const fields = (...pairs: [name: string, text: string | undefined][]): PaperCell[][] =>
   pairs.flatMap(([name, text]) => (text ? [formRow(name, text)] : []))
 
 function record(activity: Activity, index: number, lang: Plan['lang']): RenderedBlock[] {

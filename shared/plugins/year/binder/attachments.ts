@@ -2,15 +2,15 @@ import type { Attachment, FileHash } from '#shared/plan/files/file.ts'
 import { PAGE_WIDTH } from '#shared/plan/blocks/image.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
-import type { ImageBlock, Table } from '#shared/reading/render/tree.ts'
+import type { ImageBlock, RenderedTable } from '#shared/reading/render/tree.ts'
 import { mayReadFiles } from '#shared/record/audience.ts'
 import type { Progress } from '../progress/rollUp.ts'
 import type { ScoreRow } from '../progress/scoreSheet.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import type { Role } from '#shared/record/roles.ts'
 import { seesAllPlans } from '#shared/record/visibility.ts'
-import { type Cell, cell, grid, label } from '#shared/documents/papers/blocks.ts'
-import { WORDS } from '#shared/documents/papers/words.ts'
+import { type PaperCell, cell, grid, label } from '#shared/documents/papers/blocks.ts'
+import { PAPER_WORDS } from '#shared/documents/papers/words.ts'
 import { BINDER_WORDS } from './words.ts'
 
 /** A label and a value, twice. */
@@ -22,7 +22,7 @@ const PHOTO_HEIGHT = 264
 /** `stored` has the images that the file can include. */
 export type Attachments = { files: readonly Attachment[]; stored: { has: (hash: FileHash) => boolean } }
 
-export const filesOf = (report: Report, role: Role): readonly Attachment[] =>
+export const readableFiles = (report: Report, role: Role): readonly Attachment[] =>
   mayReadFiles(role, report) ? (report.files ?? []) : []
 
 export const evidenceOf = ({ files }: ScoreRow, role: Role): readonly Attachment[] =>
@@ -43,10 +43,10 @@ function photo({ hash, width = 1, height = 1, name }: Attachment): ImageBlock {
   return { type: 'image', id: null, file: hash, width, height, size, alt: name, align: 'center' }
 }
 
-export const formRow = (name: string, text: string): Cell[] => [label(name), cell(text, 'left', 3)]
+export const formRow = (name: string, text: string): PaperCell[] => [label(name), cell(text, 'left', 3)]
 
 /** The rows of text stay on the page of the first photos. */
-export function form(rows: readonly Cell[][]): Table {
+export function form(rows: readonly PaperCell[][]): RenderedTable {
   const kept = rows.map((cells, index) =>
     cells.map((one) => ({
       ...one,
@@ -57,12 +57,12 @@ export function form(rows: readonly Cell[][]): Table {
 }
 
 /** Rows of a form: the names of the files that it cannot show, then the photos in pairs. */
-export function attachmentRows(attachments: Attachments, lang: Plan['lang']): Cell[][] {
+export function attachmentRows(attachments: Attachments, lang: Plan['lang']): PaperCell[][] {
   const words = BINDER_WORDS[lang]
   const photos = photosOf(attachments)
   const names = attachments.files
     .filter((file) => !photos.includes(file))
-    .map(({ name }) => name + WORDS[lang].aside(words.unavailable))
+    .map(({ name }) => name + PAPER_WORDS[lang].aside(words.unavailable))
   const pairs = Map.groupBy(photos, (_, index) => index >> 1)
   return [
     ...(names.length > 0 ? [formRow(words.files, names.join('\n'))] : []),

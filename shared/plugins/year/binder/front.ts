@@ -6,7 +6,7 @@ import { laidOut } from '#shared/reading/render/layout.ts'
 import type { RenderedBlock } from '#shared/reading/render/tree.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
 import { partLink } from '#shared/documents/export/docx/writeDocx.ts'
-import { type Cell, cell, grid, label, title } from '#shared/documents/papers/blocks.ts'
+import { type PaperCell, cell, grid, label, title } from '#shared/documents/papers/blocks.ts'
 import { breakTitle } from '#shared/documents/papers/title.ts'
 import { BINDER_WORDS } from './words.ts'
 
@@ -43,7 +43,7 @@ export type Chapter<Part> = { name: string; parts: (Part & { name: string })[] }
 export function contents(chapters: readonly Chapter<unknown>[], lang: Plan['lang']): RenderedBlock[] {
   const words = BINDER_WORDS[lang]
   let number = 0
-  const rows = chapters.flatMap(({ name, parts }): Cell[][] => [
+  const rows = chapters.flatMap(({ name, parts }): PaperCell[][] => [
     [
       {
         ...label(name),

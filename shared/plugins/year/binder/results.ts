@@ -8,7 +8,7 @@ import type { Role } from '#shared/record/roles.ts'
 import { progressTables } from '../export/progressTables.ts'
 import { scoreTable } from '../export/scoreTable.ts'
 import { cell, flush, grid, label, type Paper, POINTS, title } from '#shared/documents/papers/blocks.ts'
-import { type Activity, whenOf } from './activities.ts'
+import { type Activity, activityDate } from './activities.ts'
 import { attachmentRows, type Attachments, form, photosOf, withEvidenceFor } from './attachments.ts'
 import { BINDER_WORDS } from './words.ts'
 
@@ -40,7 +40,7 @@ export function goalResults(progress: Progress): Paper | null {
 }
 
 /** The sheet, then the photos among each row's evidence. */
-export function scores(progress: Progress, role: Role, stored: Attachments['stored']): Paper | null {
+export function scoresPaper(progress: Progress, role: Role, stored: Attachments['stored']): Paper | null {
   const visible = withEvidenceFor(progress, role)
   const rows = visible.scores?.rows ?? []
   if (rows.length === 0) return null
@@ -68,7 +68,7 @@ export function spending(
   const isShown = ({ id, repeats }: Report): boolean => shown.has(id) || repeats !== undefined
   const rows = ledger.map(({ report, row, amount, total }, index) => [
     cell(String(index + 1)),
-    cell(whenOf(report, row, lang, locale)),
+    cell(activityDate(report, row, lang, locale)),
     cell([row?.title, !isShown(report) && report.note].filter(Boolean).join(colon), 'left'),
     money(amount),
     money(total),

@@ -17,7 +17,7 @@ import { editionOf, printEdition } from '#shared/documents/export/edition.ts'
 import type { ExportedFile } from '#shared/documents/export/exportPlan.ts'
 import { MEDIA_TYPES } from '#shared/documents/export/formats.ts'
 import type { Paper } from '#shared/documents/papers/blocks.ts'
-import { factsOf } from '#shared/documents/papers/facts.ts'
+import { paperFactsOf } from '#shared/documents/papers/facts.ts'
 import {
   binderFileName,
   type Material,
@@ -28,9 +28,9 @@ import { reportPaper, withAuthor } from '#shared/documents/papers/report.ts'
 import { paperSource } from '#shared/documents/papers/source.ts'
 import { type MaterialsSource, paperOf } from '#shared/documents/papers/writeMaterials.ts'
 import { activitiesOf, activityList, activityRecords } from './activities.ts'
-import { type Attachments, filesOf } from './attachments.ts'
+import { type Attachments, readableFiles } from './attachments.ts'
 import { type Chapter, contents, cover } from './front.ts'
-import { goalResults, scores, spending } from './results.ts'
+import { goalResults, scoresPaper, spending } from './results.ts'
 import { BINDER_WORDS } from './words.ts'
 
 /** A version of the plan or a summary, with the papers of its meeting. */
@@ -63,7 +63,7 @@ function documentParts(
   const names = MATERIAL_NAMES[document.lang]
   const papers = materials.flatMap((material): Part[] => {
     if (material.kind === 'plan') return []
-    const facts = factsOf(paperSource({ ...source, locale }, text.document, material.past))
+    const facts = paperFactsOf(paperSource({ ...source, locale }, text.document, material.past))
     const paper =
       material.kind === 'report' && facts.report
         ? { ...reportPaper(withAuthor(facts.report, facts)), footer: facts.codeLine }
@@ -78,19 +78,19 @@ function workParts({ progress, images: stored, role, locale }: BinderSource): Pa
   const { lang } = progress.baseline
   const words = BINDER_WORDS[lang]
   const { sheet } = PROGRESS_WORDS[lang]
-  const attachmentsOf = (report: Report): Attachments => ({ files: filesOf(report, role), stored })
+  const attachmentsOf = (report: Report): Attachments => ({ files: readableFiles(report, role), stored })
   const activities = activitiesOf(progress, attachmentsOf, locale)
   const parts: [name: string, paper: Paper | null][] = [
     [words.list, activityList(activities, lang)],
     [words.records, activityRecords(activities, lang)],
     [sheet.goals, goalResults(progress)],
     [words.spending, spending(progress, activities, attachmentsOf, locale)],
-    [sheet.scores, scores(progress, role, stored)],
+    [sheet.scores, scoresPaper(progress, role, stored)],
   ]
   return parts.flatMap(([name, paper]) => (paper ? { ...paper, name, files: stored } : []))
 }
 
-/** An outline, which `withImages` completes. */
+/** An outline, which `streamWithImages` completes. */
 export async function writeBinder(binder: BinderSource): Promise<ExportedFile> {
   const { baseline, reports } = binder.progress
   const { lang } = baseline

@@ -7,7 +7,7 @@ import { formatSpan } from '../progress/format.ts'
 import { hull } from '../progress/occurrences.ts'
 import type { Progress } from '../progress/rollUp.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
-import { awaitsDate, entriesOf, type Entry, filterEntries } from '../view/entries.ts'
+import { awaitsDate, yearEntriesOf, type YearEntry, filterEntries } from '../view/entries.ts'
 import { printable } from '#shared/documents/export/characters.ts'
 import { LABELS } from '#shared/documents/export/labels.ts'
 import { allDayEvent, calendarText, createCalendar } from '#shared/documents/export/calendar/ics.ts'
@@ -18,7 +18,7 @@ export type FeedOptions = { person: { id: UserId; calendarName: string } | null;
 
 const REFRESH_SECONDS = 3600
 
-function summaryOf(entry: Entry, { lang }: Baseline): string {
+function summaryOf(entry: YearEntry, { lang }: Baseline): string {
   const { title, work, span } = entry
   const { status, colon, noted, undated } = PROGRESS_WORDS[lang]
   if (awaitsDate(entry)) return noted(status.postponed, undated) + colon + title
@@ -30,7 +30,7 @@ function summaryOf(entry: Entry, { lang }: Baseline): string {
 }
 
 /** Leaves out what reports say: calendar services keep a copy of the feed. */
-function describe({ work, owners }: Entry, { lang, title }: Baseline, series: DateSpan | null): string {
+function describe({ work, owners }: YearEntry, { lang, title }: Baseline, series: DateSpan | null): string {
   const { column, colon, separator } = PROGRESS_WORDS[lang]
   return [
     work?.item && `${column.when}${colon}${formatSpan(series ?? work.span, lang)}`,
@@ -44,7 +44,7 @@ function describe({ work, owners }: Entry, { lang, title }: Baseline, series: Da
     .join('\n')
 }
 
-function statusOf(entry: Entry, isDraft: boolean): ICalEventStatus {
+function statusOf(entry: YearEntry, isDraft: boolean): ICalEventStatus {
   const { work } = entry
   if (work?.status === 'cancelled') return ICalEventStatus.CANCELLED
   const isPending = work?.item?.pending && work.status === 'not-started'
@@ -52,13 +52,13 @@ function statusOf(entry: Entry, isDraft: boolean): ICalEventStatus {
 }
 
 /** The days of a daily arrangement share an event, unless they were reported on or moved. */
-function eventKey({ key, work }: Entry): string {
+function eventKey({ key, work }: YearEntry): string {
   const isPlainDay = work?.item?.recurrence?.every === 'day' && work.reports.length === 0 && !work.retimed
   return isPlainDay && work.item ? `${work.item.key}.daily.${work.status}` : key
 }
 
 /** Written here because the library ends a rule at a time of day, which an all-day event must not have. */
-function dailyRule(days: readonly Entry[], { first, last }: DateSpan): string {
+function dailyRule(days: readonly YearEntry[], { first, last }: DateSpan): string {
   const included = new Set(days.map(({ span }) => span?.first))
   const exclude: string[] = []
   for (let day = parseDate(first); isoDate(day) <= last; day = nextDay(day))
@@ -74,7 +74,7 @@ export function writeFeed(plans: readonly FeedPlan[], { person, url, now }: Feed
   )
   for (const { progress, isDraft } of plans) {
     const { baseline } = progress
-    const entries = filterEntries(entriesOf(progress), [], { owner: person?.id ?? '', section: '' })
+    const entries = filterEntries(yearEntriesOf(progress), [], { owner: person?.id ?? '', section: '' })
       // The title of work that a report adds is that report's words.
       .filter(({ work }) => !work || !progress.state.reports.has(work.key))
     for (const [key, days] of Map.groupBy(entries, eventKey)) {

@@ -9,7 +9,7 @@ import {
 } from '../progress/format.ts'
 import { inventedMark } from '../progress/invented.ts'
 import type { Progress } from '../progress/rollUp.ts'
-import { ownTotals, type Row, ROW_KINDS } from '../progress/rows.ts'
+import { ownTotals, type ProgressRow, ROW_KINDS } from '../progress/rows.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
 import { formatTarget } from '#shared/documents/export/rows.ts'
@@ -20,7 +20,7 @@ type Value = string | number | null | undefined
 type Column<Entry> = [heading: string, width: number, value: (entry: Entry) => Value]
 
 const lines = (...values: (Value | false)[]): string => values.filter(Boolean).join('\n')
-const titlesOf = (rows: readonly Row[]): Map<Report, string> =>
+const titlesOf = (rows: readonly ProgressRow[]): Map<Report, string> =>
   new Map(rows.flatMap(({ reports, title }) => reports.map((report) => [report, title] as const)))
 
 const dateOf = (report: Report | null): Value => (report?.asPlanned ? report.date.slice(0, 7) : report?.date)
@@ -49,7 +49,7 @@ export function progressTables(progress: Progress): SheetTable[] {
   const work = all.filter(({ kind }) => kind !== 'goal')
   const goals = all.flatMap((row) => (row.goal ? [{ ...row.goal, row }] : []))
   const [workTitles, goalTitles] = [titlesOf(work), titlesOf(goals.map(({ row }) => row))]
-  const notesOf = (row: Row): string => {
+  const notesOf = (row: ProgressRow): string => {
     const { participants } = ownTotals(row)
     return lines(
       formatChange(row, lang),

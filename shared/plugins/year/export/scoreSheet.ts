@@ -9,7 +9,7 @@ import { exportFileName, MEDIA_TYPES } from '#shared/documents/export/formats.ts
 import { scoreTable } from './scoreTable.ts'
 import { sheetPaper } from '../binder/results.ts'
 import { flush, POINTS } from '#shared/documents/papers/blocks.ts'
-import { BLANK } from '#shared/documents/papers/words.ts'
+import { PEN_BLANK } from '#shared/documents/papers/words.ts'
 
 /** Null if the plan has no criteria. */
 export async function writeScoreSheet(progress: Progress): Promise<ExportedFile | null> {
@@ -17,7 +17,7 @@ export async function writeScoreSheet(progress: Progress): Promise<ExportedFile 
   if (table.rows.length === 0) return null
   const { lang } = progress.baseline
   const title = `${table.title} ${progress.baseline.title ?? ''}`
-  const signatures = SCORE_WORDS[lang].signatures.map((name) => name + PROGRESS_WORDS[lang].colon + BLANK)
+  const signatures = SCORE_WORDS[lang].signatures.map((name) => name + PROGRESS_WORDS[lang].colon + PEN_BLANK)
   const blocks = [
     ...sheetPaper(table).blocks,
     flush(signatures.join('　'), { points: POINTS.small, before: 1 }),

@@ -2,14 +2,14 @@ import { parseMonth } from '#shared/plan/calendar/spans.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Month, Plan } from '#shared/plan/plan.ts'
 import { formatGoal, formatPostponement } from '../progress/format.ts'
-import { countWork, isCounted, type Progress } from '../progress/rollUp.ts'
-import { isUnreported, type Row } from '../progress/rows.ts'
+import { countWork, isCountedRow, type Progress } from '../progress/rollUp.ts'
+import { isUnreported, type ProgressRow } from '../progress/rows.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
 import type { DraftNote } from '#shared/text/draftNotes.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
-import { paragraphsOf, textOf } from './editNodes.ts'
-import { hasPlainSchedule, insertItem, moveItem } from './schedule.ts'
+import { paragraphNodes, nodeJsonText } from './editNodes.ts'
+import { hasPlainSchedule, insertItem, moveScheduleNode } from './schedule.ts'
 import { NOTE_WORDS } from './words.ts'
 
 export function resultNotes({ goals, state, baseline: { lang } }: Progress, isTerm: boolean): DraftNote[] {
@@ -34,17 +34,17 @@ export function resultNotes({ goals, state, baseline: { lang } }: Progress, isTe
 }
 
 /** Work that nobody reported on may have been done. Hidden rows are left out, as on the progress page. */
-const isUnfinished = ({ kind, origin, status }: Row): boolean =>
+const isUnfinished = ({ kind, origin, status }: ProgressRow): boolean =>
   kind !== 'goal' && origin !== 'removed' && !['done', 'cancelled', 'unreported'].includes(status)
 
 export type Leftovers = { unfinished: number; unreported: number }
 
 export const leftovers = ({ rows }: Progress): Leftovers => ({
   unfinished: rows.filter(isUnfinished).length,
-  unreported: rows.filter((row) => isCounted(row) && isUnreported(row)).length,
+  unreported: rows.filter((row) => isCountedRow(row) && isUnreported(row)).length,
 })
 
-function describe(row: Row, lang: Plan['lang']): string {
+function describe(row: ProgressRow, lang: Plan['lang']): string {
   const { status, comma, doneOf } = PROGRESS_WORDS[lang]
   const { occurrences, statusReport, kind } = row
   const [only] = occurrences
@@ -73,7 +73,7 @@ export function addSection(
 ): void {
   if (section.length === 0) return
   const end = nodes.findLastIndex(
-    (node) => node.type !== NODES.paragraph || !SIGNATURE_LINE.test(textOf(node)),
+    (node) => node.type !== NODES.paragraph || !SIGNATURE_LINE.test(nodeJsonText(node)),
   )
   const content = [{ type: 'text', text: name }]
   nodes.splice(end + 1, 0, { type: NODES.heading, attrs: { id: newId(), level: 1 }, content }, ...section)
@@ -102,7 +102,7 @@ export function carryOver(
     })
   }
   // A term's plan does not reach the months between it and next year's.
-  const postponedMonth = ({ occurrences }: Row): Month | null => {
+  const postponedMonth = ({ occurrences }: ProgressRow): Month | null => {
     const due = occurrences.length === 1 ? (occurrences[0]?.due ?? null) : null
     if (due === null || due <= span.last) return null
     const month = monthIndex(due) - 12 * years
@@ -118,10 +118,10 @@ export function carryOver(
     // A month in the item's own words, or a correction, would contradict its new place.
     if (item === null || month === null || item.festival !== null || item.fixed.includes('months')) continue
     const node = nodes.find(({ attrs }) => attrs?.['id'] === item.block)
-    if (node && !textOf(node).includes('月')) moveItem(nodes, node, month, start)
+    if (node && !nodeJsonText(node).includes('月')) moveScheduleNode(nodes, node, month, start)
   }
 
-  const known = new Map(paragraphsOf(nodes).map(({ node, block }) => [taskKey(textOf(node)), block]))
+  const known = new Map(paragraphNodes(nodes).map(({ node, block }) => [taskKey(nodeJsonText(node)), block]))
   const isPlain = hasPlainSchedule(nodes)
   const section: NodeJson[] = []
   for (const added of unfinished.filter(({ block }) => block === null)) {

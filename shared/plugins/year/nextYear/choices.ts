@@ -6,13 +6,13 @@ import { nextTitle } from './reviewAndPlan.ts'
 import { shiftOf } from './years.ts'
 
 /** `by` is in years, and ends in a half for the other term. `year` is the one in which the new plan starts. */
-export type Choice = { by: number; year: number; title: string }
+export type PeriodChoice = { by: number; year: number; title: string }
 
 /** From November on, the spring term is the one to plan; from May on, the autumn term. */
 const MONTHS_AHEAD = 2
 
 /** The coming period, the one after it, the one before it, and the plan's own successor. Empty if it names no year. */
-export function choicesFor(plan: Plan, name: string | null, month: string): Choice[] {
+export function choicesFor(plan: Plan, name: string | null, month: string): PeriodChoice[] {
   const shift = shiftOf(plan, 1)
   if (shift === null) return []
   const { term, first, last } = shift

@@ -14,16 +14,23 @@ import type { DraftNote } from '#shared/text/draftNotes.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
 import { addSection, carryOver, type Leftovers, leftovers, resultNotes } from './carryOver.ts'
-import { type Edit, editNode, editText, type Paragraph, paragraphsOf, textOf } from './editNodes.ts'
+import {
+  type NodeTextEdit,
+  editNode,
+  editedText,
+  type ParagraphNode,
+  paragraphNodes,
+  nodeJsonText,
+} from './editNodes.ts'
 import { festivalMove, followFestival, redateSentence } from './festivals.ts'
 import { ordinalFinder } from './ordinals.ts'
 import { nextTitle, periodsOf, renamePeriod, termIn } from './reviewAndPlan.ts'
-import { moveItem } from './schedule.ts'
+import { moveScheduleNode } from './schedule.ts'
 import { otherHalf, otherMonths, otherTerm, seasonalWord } from './terms.ts'
 import { NOTE_WORDS } from './words.ts'
 import { changesTerm, type Shift, shiftLabel, shiftOf, shiftYears, wholeYears } from './years.ts'
 
-export type Source = {
+export type NextYearSource = {
   front: Front
   nodes: readonly NodeJson[]
   progress: Progress | null
@@ -96,11 +103,16 @@ function shiftFront(front: Front, { period }: Plan, shift: Shift): Front {
 }
 
 /** Re-dates a paragraph's lunar festivals in place. What cannot be re-dated safely is flagged for review. */
-function redateFestivals(nodes: NodeJson[], { node, block }: Paragraph, plan: Plan, shift: Shift): Note[] {
+function redateFestivals(
+  nodes: NodeJson[],
+  { node, block }: ParagraphNode,
+  plan: Plan,
+  shift: Shift,
+): Note[] {
   const words = NOTE_WORDS[plan.lang]
   const { day, comma } = PROGRESS_WORDS[plan.lang]
-  const sentences = [...textOf(node).matchAll(/[^。；;\n]+/gu)]
-  const edits: Edit[] = []
+  const sentences = [...nodeJsonText(node).matchAll(/[^。；;\n]+/gu)]
+  const edits: NodeTextEdit[] = []
   const notes: Note[] = []
   for (const { 0: sentence, index } of sentences) {
     const move = festivalMove(sentence, plan.period, shift)
@@ -112,7 +124,7 @@ function redateFestivals(nodes: NodeJson[], { node, block }: Paragraph, plan: Pl
     const dates = redateSentence(sentence, index, move)
     edits.push(...(dates ?? []))
     let isSettled = dates !== null
-    let isChanged = editText(sentence, dates ?? [], index) !== sentence
+    let isChanged = editedText(sentence, dates ?? [], index) !== sentence
     const [month, ...otherMonths] = isPlaced ? item.months : []
     if (item && dates && month !== undefined) {
       const target = dates[0]?.month ?? followFestival(month, move)
@@ -121,7 +133,8 @@ function redateFestivals(nodes: NodeJson[], { node, block }: Paragraph, plan: Pl
       // A festival that moves before the first month stays at the top of the schedule.
       const start = target === startMonth(plan) - 1 ? target : startMonth(plan)
       isSettled =
-        !hasFinerTime && (item.months.includes(target) || (mayMove && moveItem(nodes, node, target, start)))
+        !hasFinerTime &&
+        (item.months.includes(target) || (mayMove && moveScheduleNode(nodes, node, target, start)))
       isChanged ||= !item.months.includes(target)
     }
     const date = words.festival(move.name, day(move.to.month, move.to.day))
@@ -134,7 +147,7 @@ function redateFestivals(nodes: NodeJson[], { node, block }: Paragraph, plan: Pl
 }
 
 /** Drafts the plan for `by` years later, which `choicesFor` offers. Block ids and formatting are kept. */
-export function draftNextYear(source: Source, by: number, newId: () => BlockId): NextYearDraft {
+export function draftNextYear(source: NextYearSource, by: number, newId: () => BlockId): NextYearDraft {
   const nodes = source.nodes.map(clone)
   const plan = readPlan(source.front, contentOfNodes(source.front, nodes).blocks)
   const words = NOTE_WORDS[plan.lang]
@@ -149,16 +162,16 @@ export function draftNextYear(source: Source, by: number, newId: () => BlockId):
   let [shiftedYears, rewrites] = [0, 0]
 
   const isReview = (block: BlockId | undefined): boolean => block !== undefined && review.has(block)
-  const paragraphs = paragraphsOf(nodes)
+  const paragraphs = paragraphNodes(nodes)
   // Before any item moves and hands its heading to the next.
   if (shift) for (const { node, block } of paragraphs) if (!isReview(block)) shiftMonths(node, shift)
   const ordinalsIn = ordinalFinder(
-    paragraphs.map(({ node, block }) => (isReview(block) ? '' : textOf(node))),
+    paragraphs.map(({ node, block }) => (isReview(block) ? '' : nodeJsonText(node))),
     years,
   )
   for (const paragraph of paragraphs) {
     const { node, block } = paragraph
-    const text = textOf(node)
+    const text = nodeJsonText(node)
     const isTitle = node.attrs?.['level'] === 0 || text.trim() === plan.title
     const isHeading = node.type === NODES.heading
     if (chosen && periods && (isTitle || (isHeading && (isReview(block) || termIn(text))))) {
@@ -191,18 +204,18 @@ export function draftNextYear(source: Source, by: number, newId: () => BlockId):
       if (half) own.push({ kind: 'review', quote: half, text: words.wholeYear(half) })
       if (isOtherTerm) {
         // Elsewhere, 上学期 alone may mean the term before.
-        const dated = textOf(node)
-        const isNamed = ({ start }: Edit): boolean =>
+        const dated = nodeJsonText(node)
+        const isNamed = ({ start }: NodeTextEdit): boolean =>
           isTitle || /(?:\d年|[学學]年)度?第?$/u.test(dated.slice(0, start))
         editNode(node, otherTerm(dated).filter(isNamed))
-        const quote = !isTitle && seasonalWord(textOf(node))
+        const quote = !isTitle && seasonalWord(nodeJsonText(node))
         if (quote) own.push({ kind: 'review', quote, text: words.season(quote) })
       } else own.push(...redateFestivals(nodes, paragraph, plan, shift))
     } else if (node.attrs?.['months']) {
       for (const { name } of lunarFestivalsIn(text))
         own.push({ kind: 'review', quote: name, text: words.checkFestival(name) })
     }
-    for (const [quote] of textOf(node).matchAll(DATE_WITH_WEEKDAY))
+    for (const [quote] of nodeJsonText(node).matchAll(DATE_WITH_WEEKDAY))
       own.push({ kind: 'review', quote, text: words.weekday })
     if (block !== undefined) notes.push(...own.map((note) => ({ ...note, block })))
   }

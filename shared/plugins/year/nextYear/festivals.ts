@@ -2,9 +2,9 @@
 import { dayNumber, findDay, monthIndex, monthOf } from '#shared/plan/calendar/days.ts'
 import { daySpan } from '#shared/plan/calendar/spans.ts'
 import { type LunarDate, lunarDates, lunarFestivalsIn } from '#shared/plan/calendar/lunar.ts'
-import { valueOf } from '#shared/plan/numbering/numerals.ts'
+import { numeralValue } from '#shared/plan/numbering/numerals.ts'
 import type { Month, Period } from '#shared/plan/plan.ts'
-import type { Edit } from './editNodes.ts'
+import type { NodeTextEdit } from './editNodes.ts'
 import { printLike, SMALL_NUMBER } from './ordinals.ts'
 import type { Shift } from './years.ts'
 
@@ -60,14 +60,14 @@ function followDay(
 
 function redate(match: RegExpExecArray, move: FestivalMove): { text: string; month: Month } | null {
   const [, written = '', firstDay, dash = '', lastDay] = match
-  const month = valueOf(written) ?? 0
+  const month = numeralValue(written) ?? 0
   const print = (value: Month): string => `${printLike(written, value)}月`
   if (firstDay === undefined) {
     const target = followFestival(month, move)
     return QUALIFIED_MONTH.test(match.input) ? null : { text: print(target), month: target }
   }
   const [first, last] = [firstDay, lastDay ?? firstDay].map((day) =>
-    followDay(month, valueOf(day) ?? 0, move),
+    followDay(month, numeralValue(day) ?? 0, move),
   )
   if (!first || !last) return null
   const joint = last.month === first.month ? dash : `日${dash.slice(-1)}${print(last.month)}`
@@ -80,7 +80,7 @@ export function redateSentence(
   sentence: string,
   offset: number,
   move: FestivalMove,
-): (Edit & { month: Month })[] | null {
+): (NodeTextEdit & { month: Month })[] | null {
   const datedClauses = sentence.split(/[，,]/u).filter((clause) => clause.search(DATE) >= 0)
   const hasOtherDays = /[农農阴陰][历曆]|\d[日号號]|\d[./]\d|旬/u.test(sentence.replace(DATE, ' '))
   if (!move.isAlone || datedClauses.length > 1 || hasOtherDays) return null

@@ -1,4 +1,4 @@
-import { printChinese, valueOf } from '#shared/plan/numbering/numerals.ts'
+import { printChinese, numeralValue } from '#shared/plan/numbering/numerals.ts'
 
 export const SMALL_NUMBER = '(?:(?<!\\d)\\d{1,3}|[一二三四五六七八九十]{1,3})'
 const ORDINAL = new RegExp(
@@ -46,7 +46,7 @@ const ordinalsOf = (text: string): Ordinal[] =>
     return {
       quote,
       series: numbered.replace(LAST_NUMBER, '').replaceAll('第', '') + name,
-      value: valueOf(LAST_NUMBER.exec(numbered)?.[0] ?? '') ?? 0,
+      value: numeralValue(LAST_NUMBER.exec(numbered)?.[0] ?? '') ?? 0,
       isCited: looksBack(input.slice(0, index), after, isSession),
     }
   })

@@ -2,7 +2,7 @@
 import type { Month } from '#shared/plan/plan.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
-import { textOf } from './editNodes.ts'
+import { nodeJsonText } from './editNodes.ts'
 
 const isItem = (node: NodeJson | undefined): node is NodeJson => node?.type === NODES.monthlyItem
 const monthsOf = (node: NodeJson): string => String(node.attrs?.['months'] ?? '')
@@ -20,7 +20,7 @@ function renumber(nodes: readonly NodeJson[], months: string): void {
 /** One unbroken list of items. In any other layout, an item may belong with the text around it. */
 export function hasPlainSchedule(nodes: readonly NodeJson[]): boolean {
   const schedule = nodes.slice(nodes.findIndex(isItem), nodes.findLastIndex(isItem) + 1)
-  return schedule.length > 0 && schedule.every((node) => isItem(node) && !/[\t|｜]/u.test(textOf(node)))
+  return schedule.length > 0 && schedule.every((node) => isItem(node) && !/[\t|｜]/u.test(nodeJsonText(node)))
 }
 
 const covers = (node: NodeJson, month: Month): boolean => monthsOf(node).split(',').includes(String(month))
@@ -43,7 +43,7 @@ export function insertItem(nodes: NodeJson[], item: NodeJson, month: Month, star
 }
 
 /** False if the node is not an item of a plain schedule. */
-export function moveItem(nodes: NodeJson[], item: NodeJson, month: Month, start: Month): boolean {
+export function moveScheduleNode(nodes: NodeJson[], item: NodeJson, month: Month, start: Month): boolean {
   const months = monthsOf(item)
   if (covers(item, month)) return true
   if (!isItem(item) || !hasPlainSchedule(nodes)) return false

@@ -1,9 +1,9 @@
 /** Moves a plan for a term or half-year to the other half of a year. */
 import { parseMonth } from '#shared/plan/calendar/spans.ts'
 import { TERM } from '#shared/plan/calendar/halfYear.ts'
-import { valueOf } from '#shared/plan/numbering/numerals.ts'
+import { numeralValue } from '#shared/plan/numbering/numerals.ts'
 import type { Month, Plan } from '#shared/plan/plan.ts'
-import type { Edit } from './editNodes.ts'
+import type { NodeTextEdit } from './editNodes.ts'
 import { printLike, SMALL_NUMBER } from './ordinals.ts'
 
 /** `year` is the calendar year in which it starts. */
@@ -49,7 +49,7 @@ export function termOfPlan(
 }
 
 /** Turns 上学期 into 下学期, and so on. */
-export const otherTerm = (text: string): Edit[] =>
+export const otherTerm = (text: string): NodeTextEdit[] =>
   [...text.matchAll(TERM)].map(({ 0: word, index: start }) => {
     const [one, other] = OPPOSITES.find((pair) => pair[0] === word || pair[1] === word) ?? []
     return { start, end: start + word.length, text: (one === word ? other : one) ?? word }
@@ -59,6 +59,6 @@ export const otherHalf = (month: Month): Month => ((month + 5) % 12) + 1
 
 /** Moves the months of a month heading by six. */
 export const otherMonths = (heading: string): string =>
-  heading.replace(MONTHS, (month) => printLike(month, otherHalf(valueOf(month) ?? 1)))
+  heading.replace(MONTHS, (month) => printLike(month, otherHalf(numeralValue(month) ?? 1)))
 
 export const seasonalWord = (text: string): string | undefined => text.match(SEASONAL)?.[0]

@@ -1,8 +1,8 @@
 import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import { narrow } from '#shared/plan/numbering/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { yearOf } from '#shared/reading/reader/values.ts'
-import { type Edit, editText } from './editNodes.ts'
+import { yearOfDigits } from '#shared/reading/reader/values.ts'
+import { type NodeTextEdit, editedText } from './editNodes.ts'
 import { otherTerm, type Term, termOfPlan } from './terms.ts'
 
 /** The source plan's first and last year, and how far to move them. Only a plan for a `term` moves by halves. */
@@ -42,7 +42,7 @@ const ENDS_IN_DATE =
   /^[^，,。；;]{0,30}[年./-]\s?[\d一二三四五六七八九十元]{1,2}\s?[月./-]?[\s\d一二三四五六七八九十]{0,4}[日份]?[：:]?\s*$|^(?:\d\d? )?[A-Z][a-z]+ (?:\d\d?, )?\d{4}$/u
 const CONTEXT = 80
 
-const numberOf = (written: string): number => yearOf(narrow(written)) ?? 0
+const numberOf = (written: string): number => yearOfDigits(narrow(written)) ?? 0
 const calendarYear = (written: string): number =>
   numberOf(written) + (written.length === 3 ? REPUBLIC_EPOCH : 0)
 
@@ -75,15 +75,19 @@ export const wholeYears = ({ by, term }: Shift, isSchoolYear = false): number =>
 
 /** Re-dates a title or the name of a period. */
 export function shiftLabel(text: string, shift: Shift): string {
-  const dated = editText(text, shiftYears(text, shift, true).edits)
-  return changesTerm(shift) ? editText(dated, otherTerm(dated)) : dated
+  const dated = editedText(text, shiftYears(text, shift, true).edits)
+  return changesTerm(shift) ? editedText(dated, otherTerm(dated)) : dated
 }
 
 /** Moves the years around the plan's own. Older ones are left to the check's stale-year finding. */
-export function shiftYears(text: string, shift: Shift, isTitle = false): { edits: Edit[]; kept: KeptYear[] } {
+export function shiftYears(
+  text: string,
+  shift: Shift,
+  isTitle = false,
+): { edits: NodeTextEdit[]; kept: KeptYear[] } {
   const plain = narrow(text)
   const isDateLine = ENDS_IN_DATE.test(plain.trim()) && !/[于於]/u.test(plain)
-  const edits: Edit[] = []
+  const edits: NodeTextEdit[] = []
   const kept: KeptYear[] = []
   for (const { 1: head = '', 2: dash = '', 3: tail = '', index: start } of plain.matchAll(YEARS)) {
     const from = calendarYear(head)

@@ -1,7 +1,7 @@
 import { isoDate, monthOf } from '#shared/plan/calendar/days.ts'
 import { parseMonth } from '#shared/plan/calendar/spans.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
-import { isDue, isLate, isOpen, isRoutine, startOf } from './due.ts'
+import { isDue, isLate, isOpenWork, isRoutine, expectedFrom } from './due.ts'
 import { needsReason } from '#shared/record/progress/events.ts'
 import { formatGoal, formatOwners, formatPostponement, formatSpan, formatSpending } from './format.ts'
 import { inventedMark } from './invented.ts'
@@ -71,7 +71,7 @@ export function monthlyDigest(baseline: Baseline, state: ProgressState, month: s
       one.origin === 'unplanned' && words.origin.unplanned,
       formatOwners(one, lang),
       needsReason(one.status) && one.statusReport?.note,
-      isOpen(one) && formatPostponement(one, lang),
+      isOpenWork(one) && formatPostponement(one, lang),
     )
   const workList = (heading: string, matches: (one: Work) => boolean | undefined): string =>
     list(
@@ -83,7 +83,7 @@ export function monthlyDigest(baseline: Baseline, state: ProgressState, month: s
       }),
     )
   const isNews = ({ statusReport }: Work) => statusReport?.date.startsWith(month)
-  const isWaiting = (one: Work): boolean => isOpen(one) && (startOf(one) ?? next) <= end
+  const isWaiting = (one: Work): boolean => isOpenWork(one) && (expectedFrom(one) ?? next) <= end
   const isUnreported = (one: Work): boolean => one.statusReport === null && !isRoutine(one) && isWaiting(one)
   const isOutstanding = (one: Work): boolean =>
     ((one.status === 'not-started' && one.statusReport !== null) ||
@@ -97,12 +97,12 @@ export function monthlyDigest(baseline: Baseline, state: ProgressState, month: s
     ...(['done', 'under-way', 'postponed', 'cancelled'] as const).map((status) =>
       workList(
         words.status[status],
-        (one) => one.status === status && (status === 'under-way' ? isOpen(one) : isNews(one)),
+        (one) => one.status === status && (status === 'under-way' ? isOpenWork(one) : isNews(one)),
       ),
     ),
     workList(words.outstanding, isOutstanding),
     workList(words.status.unreported, isUnreported),
-    workList(words.nextMonth, (one) => isOpen(one) && startOf(one)?.startsWith(next)),
+    workList(words.nextMonth, (one) => isOpenWork(one) && expectedFrom(one)?.startsWith(next)),
     list(
       words.sheet.goals,
       goals

@@ -1,36 +1,36 @@
-import { isOpen, isRoutine, startOf } from './due.ts'
+import { isOpenWork, isRoutine, expectedFrom } from './due.ts'
 import { MAX_TICKS, type ProgressEvent, type ReportContent } from '#shared/record/progress/events.ts'
-import type { Row, Work } from './rows.ts'
+import type { ProgressRow, Work } from './rows.ts'
 import type { Progress } from './rollUp.ts'
 
-export type Tick = { row: Row } & Pick<
+export type Tick = { row: ProgressRow } & Pick<
   ReportContent,
   'note' | 'sentence' | 'participants' | 'honour' | 'spent'
 >
 
-const hasCome = (work: Work, today: string): boolean => (startOf(work) ?? '') <= today
+const hasCome = (work: Work, today: string): boolean => (expectedFrom(work) ?? '') <= today
 
 /** An arrangement is done as a whole only from its last month on. Other work is done time by time. */
-function isDoneAsWhole({ kind, occurrences }: Row, today: string): boolean {
-  const runsOn = occurrences.some((one) => isOpen(one) && !hasCome(one, `${today.slice(0, 7)}-31`))
+function isDoneAsWhole({ kind, occurrences }: ProgressRow, today: string): boolean {
+  const runsOn = occurrences.some((one) => isOpenWork(one) && !hasCome(one, `${today.slice(0, 7)}-31`))
   return kind !== 'monthly' && (occurrences.length === 1 || !runsOn)
 }
 
 /** False once all that has come is reported, so that a second tick does not reach a later time. */
-export function canTick(row: Row, today: string): boolean {
+export function canTick(row: ProgressRow, today: string): boolean {
   const { kind, status, occurrences } = row
   if (kind === 'goal' || status === 'done') return false
   if (isDoneAsWhole(row, today)) return true
   if (kind === 'standing' && isRoutine(row)) return status !== 'under-way'
   return (
-    occurrences.some((one) => isOpen(one) && hasCome(one, today)) ||
+    occurrences.some((one) => isOpenWork(one) && hasCome(one, today)) ||
     !occurrences.some((one) => one.status === 'done')
   )
 }
 
 /** The open times that have come. If none has, the first was done early. */
-function tickedTimes(row: Row, today: string): (Row | Work)[] {
-  const open = isDoneAsWhole(row, today) ? [] : row.occurrences.filter(isOpen)
+function tickedTimes(row: ProgressRow, today: string): (ProgressRow | Work)[] {
+  const open = isDoneAsWhole(row, today) ? [] : row.occurrences.filter(isOpenWork)
   const come = open.filter((one) => hasCome(one, today))
   return come.length > 0 ? come : [open[0] ?? row]
 }
@@ -41,7 +41,7 @@ function tickedTimes(row: Row, today: string): (Row | Work)[] {
  */
 export function plannedDate(
   { baseline }: Pick<Progress, 'baseline'>,
-  work: Row | Work,
+  work: ProgressRow | Work,
   today: string,
 ): string {
   const due = 'due' in work ? work.due : work.occurrences.at(-1)?.due

@@ -1,17 +1,17 @@
 import type { UserId } from '#shared/plan/ids.ts'
-import type { RosterEntry } from './owners.ts'
+import type { PossibleOwner } from './owners.ts'
 import type { Work } from './rows.ts'
 
-export const isOpen = ({ status, origin }: Work): boolean =>
+export const isOpenWork = ({ status, origin }: Work): boolean =>
   status !== 'done' && status !== 'cancelled' && origin !== 'removed'
 
 export const isLate = (work: Work, today: string): boolean =>
-  isOpen(work) && work.due !== null && work.due < today
+  isOpenWork(work) && work.due !== null && work.due < today
 
 const isOwnedBy = ({ owners }: Work, user: UserId): boolean => owners.some((owner) => owner.user === user)
 
 /** The day from which work is expected; null if it has no date or was postponed without one. */
-export const startOf = ({ status, due, span }: Work): string | null =>
+export const expectedFrom = ({ status, due, span }: Work): string | null =>
   status === 'postponed' ? due : (span?.first ?? null)
 
 /** Nobody reports each day's or week's session, so they wait for no one. */
@@ -20,8 +20,8 @@ export const isRoutine = ({ item }: Pick<Work, 'item'>): boolean =>
 
 /** Open work that has begun or is planned for this month or earlier. */
 export function isDue(work: Work, today: string): boolean {
-  const start = startOf(work)
-  if (!isOpen(work) || (isRoutine(work) && work.status === 'not-started')) return false
+  const start = expectedFrom(work)
+  if (!isOpenWork(work) || (isRoutine(work) && work.status === 'not-started')) return false
   // The next session must not appear as soon as this one is ticked off.
   const horizon = work.item?.recurrence ? today : `${today.slice(0, 7)}-31`
   return work.status === 'under-way' || (start !== null && start <= horizon)
@@ -33,7 +33,7 @@ export function isDue(work: Work, today: string): boolean {
  */
 export function dueFor(
   work: readonly Work[],
-  me: Omit<RosterEntry, 'name'>,
+  me: Omit<PossibleOwner, 'name'>,
   reporters: ReadonlySet<UserId | null>,
   today: string,
 ): Work[] {

@@ -4,7 +4,7 @@ import type { MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { formatLeftOut } from '#shared/reading/budget/words.ts'
 import { formatAmount, partInWords, targetInWords, timeInWords } from '#shared/reading/render/notes.ts'
 import type { Baseline, DateSpan } from '#shared/record/progress/baseline.ts'
-import type { GoalProgress, Row, Work } from './rows.ts'
+import type { GoalProgress, ProgressRow, Work } from './rows.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import type { ProgressState } from '#shared/record/progress/state.ts'
 import { remainderOf, type Spending } from './yearBudget.ts'
@@ -17,7 +17,7 @@ const MAX_LISTED_TIMES = 4
 export const formatFigure = (value: number, unit: string | null, lang: Lang): string =>
   formatAmount({ comparator: '=', value, valueMax: null, unit: unit ?? '' }, lang)
 
-export function formatDay(date: string, lang: Lang): string {
+export function formatReportDay(date: string, lang: Lang): string {
   const { month, day } = parseDate(date)
   return PROGRESS_WORDS[lang].day(monthOf(month), day)
 }
@@ -43,7 +43,7 @@ function formatFrequency(
 
 /** A row's time in a few characters: 3月, 每天, or for a measure its place in the plan, 三(二). */
 export function formatWhen(
-  { kind, span, item, goal, moves, sectionLabel, occurrences }: Row,
+  { kind, span, item, goal, moves, sectionLabel, occurrences }: ProgressRow,
   lang: Lang,
 ): string {
   if (kind === 'standing' && item?.recurrence) return formatFrequency(item.recurrence, lang)
@@ -61,14 +61,14 @@ export function formatWhen(
 }
 
 /** For screens: a part of a month is shown in the author's words, because 6月底 says more than its days. */
-export function formatWhenAsWritten(row: Row, lang: Lang): string {
+export function formatWhenAsWritten(row: ProgressRow, lang: Lang): string {
   const entry =
     row.kind === 'standing' || row.moves.length + row.merged.length > 0 ? null : (row.item ?? row.goal)
   return (entry && partInWords(entry)) ?? formatWhen(row, lang)
 }
 
 /** What the committee changed that readers of its figures must know: 不再跟踪, or 原定3月，改为5月. */
-export function formatChange({ hidden, moves }: Row, lang: Lang): string {
+export function formatChange({ hidden, moves }: ProgressRow, lang: Lang): string {
   const words = PROGRESS_WORDS[lang]
   if (hidden) return words.hidden
   return moves
@@ -80,7 +80,7 @@ export function formatChange({ hidden, moves }: Row, lang: Lang): string {
 export function formatPostponement({ due, span }: Work, lang: Lang): string {
   if (due === null || due === span?.last) return ''
   const words = PROGRESS_WORDS[lang]
-  const day = formatDay(due, lang)
+  const day = formatReportDay(due, lang)
   const year = due.slice(0, 4)
   return words.until(span === null || span.last.startsWith(year) ? day : words.withYear(day, year))
 }

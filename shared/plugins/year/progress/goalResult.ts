@@ -8,7 +8,7 @@ import { sum } from '#shared/plan/lib/sum.ts'
  * `short` is below the target; `above` is beyond a range or an approximate target. `unjudged` is a figure for a goal
  * that counts units, given without their number.
  */
-export type Verdict = Rating | 'unreported' | 'short' | 'above' | 'unjudged'
+export type GoalVerdict = Rating | 'unreported' | 'short' | 'above' | 'unjudged'
 
 export type CountedGoal = Omit<TrackedGoal, 'measure'> & { measure: Counting }
 
@@ -19,7 +19,7 @@ export type GoalResult = {
   actual: number | null
   /** For a goal that counts units, how many there are; `actual` of them complied. */
   outOf: number | null
-  verdict: Verdict
+  verdict: GoalVerdict
   /** How much of the bar to fill, from 0 to 1. For a ceiling, how much of it is used. */
   share: number
   /** The reports that `actual` and `verdict` come from. */
@@ -29,7 +29,11 @@ export type GoalResult = {
 const ABOUT_TOLERANCE = 0.1
 const RATING_SHARES: Record<Rating, number> = { met: 1, 'mostly-met': 0.75, 'not-met': 0 }
 
-function verdictOf({ comparator, strict, valueMax }: CountedGoal, target: number, actual: number): Verdict {
+function verdictOf(
+  { comparator, strict, valueMax }: CountedGoal,
+  target: number,
+  actual: number,
+): GoalVerdict {
   if (strict && actual === target) return comparator === '<=' ? 'not-met' : 'short'
   if (comparator === 'zero' || comparator === '<=' || (comparator === '=' && target === 0))
     return actual <= target ? 'met' : 'not-met'

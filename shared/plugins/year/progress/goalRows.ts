@@ -4,7 +4,7 @@ import type { Baseline, TrackedGoal } from '#shared/record/progress/baseline.ts'
 import { formatFigure } from './format.ts'
 import { goalResult, isMet } from './goalResult.ts'
 import { mergeGroups } from '#shared/record/progress/merges.ts'
-import { type GoalProgress, type Row, totalsOf } from './rows.ts'
+import { type GoalProgress, type ProgressRow, reportTotals } from './rows.ts'
 import type { RowContext } from './sources.ts'
 import type { ProgressState } from '#shared/record/progress/state.ts'
 import { themeFinder } from './themes.ts'
@@ -40,7 +40,7 @@ function addedGoals({ lang }: Baseline, { added }: ProgressState): TrackedGoal[]
 }
 
 /** The rows of goals, hidden ones included. `reportsOn` finds reports by their goal. */
-export function goalRows({ baseline, state, reportsOn, link }: RowContext): Row[] {
+export function goalRows({ baseline, state, reportsOn, link }: RowContext): ProgressRow[] {
   const themeOf = themeFinder(baseline.sections)
   const listed = [...baseline.goals, ...addedGoals(baseline, state)].filter(
     ({ key, removed, proposed }) => (proposed && !removed) || reportsOn([key]).length > 0,
@@ -65,7 +65,7 @@ export function goalRows({ baseline, state, reportsOn, link }: RowContext): Row[
     }
     return {
       ...themeOf(head.section),
-      ...totalsOf(reports),
+      ...reportTotals(reports),
       key,
       kind: 'goal',
       title,

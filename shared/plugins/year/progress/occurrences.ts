@@ -1,7 +1,7 @@
 /** When a row is due, after re-timings and postponements, and how each of those times stands. */
 import type { DateSpan } from '#shared/record/progress/baseline.ts'
-import type { Row, Work } from './rows.ts'
-import type { RowContext, Source } from './sources.ts'
+import type { ProgressRow, Work } from './rows.ts'
+import type { RowContext, WorkSource } from './sources.ts'
 import type { Report, RowChange } from '#shared/record/progress/state.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 
@@ -34,10 +34,10 @@ const speaksFor = ({ status, date }: Report, span: DateSpan | null): boolean =>
   status === 'cancelled' || (status === 'done' && date >= (span?.first ?? ''))
 
 /** A re-timed arrangement runs within its new span. Any other re-timed row is due once. */
-function timesOf({ key, kind, times }: Source, { state, reportsOn }: RowContext): Source['times'] {
+function timesOf({ key, kind, times }: WorkSource, { state, reportsOn }: RowContext): WorkSource['times'] {
   const moved = state.changes.get(key)?.span
   if (!moved || times.some((one) => one.key === key)) return times
-  const isKept = ({ key: own, span }: Source['times'][number]): boolean =>
+  const isKept = ({ key: own, span }: WorkSource['times'][number]): boolean =>
     kind === 'standing' &&
     (reportsOn([own]).length > 0 || (span !== null && span.first <= moved.last && span.last >= moved.first))
   const kept = times.filter(isKept)
@@ -45,8 +45,8 @@ function timesOf({ key, kind, times }: Source, { state, reportsOn }: RowContext)
 }
 
 /** The occurrences of one of a row's parts. `whole` are the reports on more than one of them. */
-export function occurrencesOf(
-  part: Source,
+export function workOfSource(
+  part: WorkSource,
   row: { key: string; title: string; whole: Report[]; hasParts: boolean },
   context: RowContext,
 ): Work[] {
@@ -83,7 +83,7 @@ export function occurrencesOf(
   })
 }
 
-export function movesOf({ key, times }: Source, { state }: RowContext): Row['moves'] {
+export function movesOf({ key, times }: WorkSource, { state }: RowContext): ProgressRow['moves'] {
   const whole = times.some((one) => one.key === key) ? [] : [{ key, span: hull(times) }]
   return [...whole, ...times].flatMap(({ key: own, span: from }) => {
     const to = state.changes.get(own)?.span

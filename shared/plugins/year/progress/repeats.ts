@@ -1,6 +1,6 @@
 /** Finds the reports that say again that some work was done, so that its figures are added once (RULES G2). */
 import type { Report } from '#shared/record/progress/state.ts'
-import type { Row } from './rows.ts'
+import type { ProgressRow } from './rows.ts'
 
 const FIGURES = ['spent', 'participants', 'value'] as const
 type Figure = (typeof FIGURES)[number]
@@ -12,7 +12,7 @@ export type Repeat = { report: Report; first: Report; held: Figure[] }
 export const isUnanswered = ({ report }: Repeat): boolean => report.overlap === undefined
 
 /** One person who gives two days means two events, and so does anybody on an arrangement as a whole. */
-function isSameTime({ key, occurrences }: Row, one: Report, other: Report): boolean {
+function isSameTime({ key, occurrences }: ProgressRow, one: Report, other: Report): boolean {
   const isOnce = occurrences.length === 1
   if (!isOnce && one.work !== other.work) return false
   const isSameDay = one.date === other.date || (one.asPlanned === true && other.asPlanned === true)
@@ -20,8 +20,8 @@ function isSameTime({ key, occurrences }: Row, one: Report, other: Report): bool
 }
 
 /** Of two reports, the one that reached the journal later is the repeat. `journal` has all reports in that order. */
-export function findRepeats(rows: readonly Row[], journal: Iterable<Report>): Repeat[] {
-  const [workOf, sumOf] = [new Map<Report, Row>(), new Map<Report, Row>()]
+export function findRepeats(rows: readonly ProgressRow[], journal: Iterable<Report>): Repeat[] {
+  const [workOf, sumOf] = [new Map<Report, ProgressRow>(), new Map<Report, ProgressRow>()]
   for (const row of rows)
     for (const report of row.reports)
       if (row.goal === null) workOf.set(report, row)
@@ -29,7 +29,7 @@ export function findRepeats(rows: readonly Row[], journal: Iterable<Report>): Re
   const doubles = (name: Figure, one: Report, other: Report): boolean =>
     Boolean(one[name] && other[name]) &&
     (name !== 'value' || (sumOf.has(one) && sumOf.get(one) === sumOf.get(other)))
-  const done = new Map<Row, Report[]>()
+  const done = new Map<ProgressRow, Report[]>()
   return [...journal].flatMap((report): Repeat[] => {
     const row = workOf.get(report)
     if (row === undefined || report.status !== 'done' || !FIGURES.some((name) => report[name])) return []

@@ -1,10 +1,10 @@
 import type { EventId } from '#shared/plan/ids.ts'
 import type { Baseline, Closed } from '#shared/record/progress/baseline.ts'
-import type { Status } from '#shared/record/progress/events.ts'
+import type { WorkStatus } from '#shared/record/progress/events.ts'
 import { goalRows } from './goalRows.ts'
-import { ownerLinker, type RosterEntry } from './owners.ts'
+import { ownerLinker, type PossibleOwner } from './owners.ts'
 import { findRepeats, type Repeat, withoutHeld } from './repeats.ts'
-import { type GoalProgress, isDisclosed, type Row, type RowStatus, type Work } from './rows.ts'
+import { type GoalProgress, isDisclosed, type ProgressRow, type RowStatus, type Work } from './rows.ts'
 import { scoreSheet, type ScoreSheet } from './scoreSheet.ts'
 import type { RowContext } from './sources.ts'
 import type { ProgressState, Report } from '#shared/record/progress/state.ts'
@@ -12,7 +12,7 @@ import { sum } from '#shared/plan/lib/sum.ts'
 import { workRows } from './workRows.ts'
 import { leftOutOf, plannedOf } from './yearBudget.ts'
 
-export type Budget = {
+export type YearBudget = {
   planned: number | null
   /** Where `planned` comes from: the chair, a total in the text, or the rows' shares of `totalBudget`. */
   basis: 'chair' | 'text' | 'items'
@@ -25,26 +25,26 @@ export type Budget = {
 }
 
 /** A report of money spent. `total` is the running total. */
-export type LedgerEntry = { report: Report; row: Row | null; amount: number; total: number }
+export type LedgerEntry = { report: Report; row: ProgressRow | null; amount: number; total: number }
 
 /** Unreported work is `not-started`. */
-export type Counts = Record<Status | 'total', number>
+export type StatusCounts = Record<WorkStatus | 'total', number>
 
 /** All lists of reports are oldest first, and leave out withdrawn ones and the held figures of `repeats`. */
 export type Progress = {
   baseline: Baseline
   state: ProgressState
   /** The tracking list without its hidden rows: items and measures in the order of the text, added work, goals. */
-  rows: Row[]
-  hidden: Row[]
+  rows: ProgressRow[]
+  hidden: ProgressRow[]
   /** The hidden and the re-timed rows. */
-  disclosed: Row[]
+  disclosed: ProgressRow[]
   /** The occurrences of `rows`. A measure is among them once it has a date or a report. */
   work: Work[]
   /** Of `rows`, without those that are optional, unplanned or removed. Goals count only if the year tracks the task table. */
-  counts: Counts
+  counts: StatusCounts
   goals: GoalProgress[]
-  budget: Budget
+  budget: YearBudget
   ledger: LedgerEntry[]
   scores: ScoreSheet | null
   reports: Report[]
@@ -57,18 +57,19 @@ function byDate(reports: readonly Report[]): Report[] {
   return [...days.keys()].sort().flatMap((date) => days.get(date) ?? [])
 }
 
-export function countWork(work: readonly { status: RowStatus }[]): Counts {
+export function countWork(work: readonly { status: RowStatus }[]): StatusCounts {
   const counts = { total: work.length, 'not-started': 0, 'under-way': 0, done: 0, postponed: 0, cancelled: 0 }
   for (const { status } of work) counts[status === 'unreported' ? 'not-started' : status] += 1
   return counts
 }
 
-export const isCounted = ({ kind, origin, uncounted, isOptional }: Row): boolean =>
+export const isCountedRow = ({ kind, origin, uncounted, isOptional }: ProgressRow): boolean =>
   kind !== 'goal' && !uncounted && !isOptional && origin !== 'unplanned' && origin !== 'removed'
 
-const isTableRow = (row: Row): boolean => (row.kind === 'goal' ? row.origin !== 'removed' : isCounted(row))
+const isTableRow = (row: ProgressRow): boolean =>
+  row.kind === 'goal' ? row.origin !== 'removed' : isCountedRow(row)
 
-function ledgerOf(rows: readonly Row[], reports: readonly Report[]): LedgerEntry[] {
+function ledgerOf(rows: readonly ProgressRow[], reports: readonly Report[]): LedgerEntry[] {
   // A report on both work and a goal is listed under the work, which comes first.
   const rowOf = new Map(
     rows.toReversed().flatMap((row) => row.reports.map((report) => [report, row] as const)),
@@ -81,7 +82,7 @@ function ledgerOf(rows: readonly Row[], reports: readonly Report[]): LedgerEntry
   })
 }
 
-function budgetOf(baseline: Baseline, state: ProgressState, ledger: readonly LedgerEntry[]): Budget {
+function budgetOf(baseline: Baseline, state: ProgressState, ledger: readonly LedgerEntry[]): YearBudget {
   const basis = state.budget !== null ? 'chair' : baseline.budget !== null ? 'text' : 'items'
   const leftOut = leftOutOf(baseline, state)
   return {
@@ -106,7 +107,7 @@ function finder(
       .sort((a, b) => (places.get(a) ?? 0) - (places.get(b) ?? 0))
 }
 
-function asClosed(rows: readonly Row[], closed: Closed): Row[] {
+function asClosed(rows: readonly ProgressRow[], closed: Closed): ProgressRow[] {
   const byKey = new Map(rows.map((row) => [row.key, row]))
   return closed.rows.flatMap(({ key, status, goal }) => {
     const row = byKey.get(key)
@@ -118,7 +119,7 @@ function asClosed(rows: readonly Row[], closed: Closed): Row[] {
 export function rollUp(
   baseline: Baseline,
   state: ProgressState,
-  roster: readonly RosterEntry[],
+  roster: readonly PossibleOwner[],
   through?: string,
 ): Progress {
   const entered = byDate(
@@ -131,7 +132,7 @@ export function rollUp(
     link: ownerLinker(roster),
     nameOf: (user) => names.get(user),
   }
-  const rowsOf = (own: readonly Report[]): Row[] => [
+  const rowsOf = (own: readonly Report[]): ProgressRow[] => [
     ...workRows({ ...context, reportsOn: finder(own, ({ id, adds, work }) => (adds ? id : work)) }),
     ...goalRows({ ...context, reportsOn: finder(own, ({ goal }) => goal) }),
   ]
@@ -154,7 +155,7 @@ export function rollUp(
     work: rows.flatMap(({ kind, span, reports, occurrences }) =>
       kind === 'measure' && span === null && reports.length === 0 ? [] : occurrences,
     ),
-    counts: closed?.counts ?? countWork(rows.filter(baseline.tracksTable ? isTableRow : isCounted)),
+    counts: closed?.counts ?? countWork(rows.filter(baseline.tracksTable ? isTableRow : isCountedRow)),
     goals: rows.flatMap(({ goal }) => goal ?? []),
     budget: { ...budgetOf(baseline, state, ledger), ...(closed && { planned: closed.planned }) },
     ledger,

@@ -1,16 +1,16 @@
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { DateSpan, TrackedItem } from '#shared/record/progress/baseline.ts'
-import type { Status } from '#shared/record/progress/events.ts'
+import type { WorkStatus } from '#shared/record/progress/events.ts'
 import type { CountedGoal, GoalResult } from './goalResult.ts'
-import type { Owner } from './owners.ts'
+import type { WorkOwner } from './owners.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
-import type { Theme } from './themes.ts'
+import type { RowTheme } from './themes.ts'
 
 /** In the order that lists show them. */
 export const ROW_KINDS = ['monthly', 'standing', 'measure', 'added', 'goal'] as const
 export type RowKind = (typeof ROW_KINDS)[number]
-export type RowStatus = Status | 'unreported'
+export type RowStatus = WorkStatus | 'unreported'
 
 /** One time that a row is due. */
 export type Work = {
@@ -22,23 +22,24 @@ export type Work = {
   origin: 'scheduled' | 'added' | 'unplanned' | 'removed'
   item: TrackedItem | null
   section: BlockId | null
-  owners: Owner[]
+  owners: WorkOwner[]
   /** As planned or re-timed; for work that a report added, that report's day. */
   span: DateSpan | null
   retimed: boolean
   /** The last day on which it is on time, after postponements. */
   due: string | null
-  status: Status
+  status: WorkStatus
   /** The report that set the status, with its date and reason. It may be one on the whole row. */
   statusReport: Report | null
   spent: number
   reports: Report[]
 }
 
-export type GoalProgress = CountedGoal & GoalResult & { title: string; people: Owner[]; reports: Report[] }
+export type GoalProgress = CountedGoal &
+  GoalResult & { title: string; people: WorkOwner[]; reports: Report[] }
 
 /** A line of the tracking list. */
-export type Row = Theme & {
+export type ProgressRow = RowTheme & {
   /** What a report names as its `work`, or for a goal as its `goal`. */
   key: string
   kind: RowKind
@@ -55,7 +56,7 @@ export type Row = Theme & {
   isOptional?: true
   item: TrackedItem | null
   goal: GoalProgress | null
-  owners: Owner[]
+  owners: WorkOwner[]
   /** From its first day to its last, as planned or re-timed. */
   span: DateSpan | null
   /** The re-timings of the row and its occurrences. */
@@ -76,7 +77,9 @@ export type Row = Theme & {
   spent: number
 }
 
-export function totalsOf(reports: Report[]): Pick<Row, 'reports' | 'participants' | 'honours' | 'spent'> {
+export function reportTotals(
+  reports: Report[],
+): Pick<ProgressRow, 'reports' | 'participants' | 'honours' | 'spent'> {
   const counts = reports.flatMap(({ participants }) => participants ?? [])
   return {
     reports,
@@ -87,12 +90,12 @@ export function totalsOf(reports: Report[]): Pick<Row, 'reports' | 'participants
 }
 
 /** For papers that list tasks beside goals: the people and money of a report on both stand with the task alone. */
-export const ownTotals = (row: Row): Pick<Row, 'participants' | 'spent'> =>
-  row.goal ? totalsOf(row.reports.filter(({ work, adds }) => !work && !adds)) : row
+export const ownTotals = (row: ProgressRow): Pick<ProgressRow, 'participants' | 'spent'> =>
+  row.goal ? reportTotals(row.reports.filter(({ work, adds }) => !work && !adds)) : row
 
-export const isUnreported = ({ status }: Row): boolean => status === 'unreported'
+export const isUnreported = ({ status }: ProgressRow): boolean => status === 'unreported'
 
-export const awaitsReport = (row: Row): boolean => isUnreported(row) && !row.isOptional
+export const awaitsReport = (row: ProgressRow): boolean => isUnreported(row) && !row.isOptional
 
 /** The federation and the summary's table must show these rows, with `formatChange`. */
-export const isDisclosed = ({ hidden, moves }: Row): boolean => hidden || moves.length > 0
+export const isDisclosed = ({ hidden, moves }: ProgressRow): boolean => hidden || moves.length > 0

@@ -1,8 +1,8 @@
 import type { Attachment } from '#shared/plan/files/file.ts'
 import type { Baseline, Criterion } from '#shared/record/progress/baseline.ts'
 import type { ScoreColumn } from '#shared/record/progress/events.ts'
-import { isCurrent, isFirstReading } from './scores/criteria.ts'
-import { shareOf } from './scores/points.ts'
+import { isCurrentCriterion, isFirstReading } from './scores/criteria.ts'
+import { evenShare } from './scores/points.ts'
 import { hasScoreSheet } from './scores/scheme.ts'
 import type { ProgressState, Report } from '#shared/record/progress/state.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
@@ -41,7 +41,7 @@ export type ScoreSheet = {
 
 const FULL_MARKS = 100
 
-export function totalsOf(rows: readonly Columns[]): Columns {
+export function scoreColumnTotals(rows: readonly Columns[]): Columns {
   const total = (column: ScoreColumn) =>
     rows.some((row) => row[column] !== null) ? sum(rows.map((row) => row[column])) : null
   return { points: total('points'), self: total('self'), review: total('review') }
@@ -54,14 +54,14 @@ export const countScored = (rows: readonly Columns[], column: ScoreColumn): numb
 const withPoints = (criteria: Criterion[]) =>
   criteria.map((row, index) => ({
     ...row,
-    points: row.points ?? Math.max(1, shareOf(FULL_MARKS, criteria.length, index)),
+    points: row.points ?? Math.max(1, evenShare(FULL_MARKS, criteria.length, index)),
   }))
 
 /** A sheet that was scored on the first reading's rows stays as it was, until the chair removes them. */
 function rowsOfText(criteria: readonly Criterion[], { scores, sheet }: ProgressState) {
   const isScored = ({ key }: Criterion): boolean =>
     Object.values(scores.get(key) ?? {}).some((value) => typeof value === 'number')
-  const current = withPoints(criteria.filter(isCurrent))
+  const current = withPoints(criteria.filter(isCurrentCriterion))
   const first = withPoints(criteria.filter((row) => isFirstReading(row) && !row.removed))
   const old = first.filter(({ superseded }) => superseded)
   if (!old.some(isScored)) return current
@@ -117,12 +117,12 @@ export function scoreSheet({ title, criteria }: Baseline, state: ProgressState):
   const groups = [...Map.groupBy(kept, ({ group }) => group)].map(([name, rows]) => ({
     name,
     rows,
-    total: totalsOf(rows),
+    total: scoreColumnTotals(rows),
   }))
   return {
     rows: groups.flatMap(({ rows }) => rows),
     groups,
-    total: totalsOf(kept),
+    total: scoreColumnTotals(kept),
     removed: all.filter(isRemoved),
     superseded: read.filter((row) => row.superseded && !isRemoved(row)).map(({ key }) => key),
   }

@@ -2,15 +2,15 @@
 import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { ReportContent } from '#shared/record/progress/events.ts'
-import { formatDay, formatSpan } from './format.ts'
+import { formatReportDay, formatSpan } from './format.ts'
 import { isInventedNote } from './invented.ts'
-import type { Row, RowStatus } from './rows.ts'
+import type { ProgressRow, RowStatus } from './rows.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import { PROGRESS_WORDS } from './words.ts'
 
 type Lang = Plan['lang']
 /** Work that is still being added has only a name. */
-export type Named = Pick<Row, 'title' | 'kind'> & Partial<Pick<Row, 'status' | 'occurrences'>>
+export type Named = Pick<ProgressRow, 'title' | 'kind'> & Partial<Pick<ProgressRow, 'status' | 'occurrences'>>
 
 /** Without a `date`, or with one that stands for the planned time, the sentence has none. */
 export type SentenceFacts = Partial<
@@ -94,11 +94,11 @@ function openingOf(row: Named, facts: SentenceFacts, hasDetails: boolean, lang: 
   const name = asClause(row.title)
   // A report on an arrangement that goes on tells of what was done so far.
   if (status === 'done' || (status === 'under-way' && row.kind === 'standing' && hasDetails))
-    return date && !asPlanned ? words.dated(formatDay(date, lang), name) : hasDetails ? name : ''
+    return date && !asPlanned ? words.dated(formatReportDay(date, lang), name) : hasDetails ? name : ''
   const span = timeOf(row, work)?.span
   const subject = span ? PROGRESS_WORDS[lang].noted(name, formatSpan(span, lang)) : name
   const isThisYear = date === undefined || date.slice(0, 4) === until?.slice(0, 4)
-  if (until) return words.until(subject, (isThisYear ? formatDay : formatDate)(until, lang))
+  if (until) return words.until(subject, (isThisYear ? formatReportDay : formatDate)(until, lang))
   return words.status[status === 'unreported' ? 'under-way' : status](subject)
 }
 
@@ -141,7 +141,7 @@ function factsOf(report: Report): SentenceFacts {
 }
 
 /** False once another status has replaced the report's, as when postponed work was done after all. */
-function stillHolds(row: Row, report: Report): boolean {
+function stillHolds(row: ProgressRow, report: Report): boolean {
   const { status, work, note, participants, honour, sentence } = report
   if (status === undefined) return true
   const current = statusOf(row, work)
@@ -154,7 +154,7 @@ function stillHolds(row: Row, report: Report): boolean {
  * What a row prints, oldest first: each report's sentence unchanged or, for a report without one, the pattern without a
  * date. A bare tick prints nothing, and a goal only what was written for it.
  */
-export function printedSentences(row: Row, lang: Lang): { report: Report; text: string }[] {
+export function printedSentences(row: ProgressRow, lang: Lang): { report: Report; text: string }[] {
   const seen = new Set([''])
   return row.reports.flatMap((report) => {
     // A report on both work and a goal is printed with the work.

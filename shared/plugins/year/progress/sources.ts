@@ -1,7 +1,7 @@
 import type { UserId } from '#shared/plan/ids.ts'
 import type { Baseline, DateSpan, TrackedItem } from '#shared/record/progress/baseline.ts'
-import type { Owner } from './owners.ts'
-import type { Row } from './rows.ts'
+import type { WorkOwner } from './owners.ts'
+import type { ProgressRow } from './rows.ts'
 import type { ProgressState, Report } from '#shared/record/progress/state.ts'
 
 /** What rows are made from. */
@@ -10,13 +10,13 @@ export type RowContext = {
   state: ProgressState
   /** The reports on these keys, oldest first. */
   reportsOn: (keys: readonly string[]) => Report[]
-  link: (name: string) => Owner
+  link: (name: string) => WorkOwner
   nameOf: (user: UserId) => string | undefined
 }
 
 /** A row of work as it was proposed or added, before the committee's changes. */
-export type Source = Pick<
-  Row,
+export type WorkSource = Pick<
+  ProgressRow,
   'key' | 'kind' | 'title' | 'quote' | 'block' | 'section' | 'origin' | 'uncounted' | 'item' | 'owners'
 > & { into?: string | undefined; times: readonly { key: string; span: DateSpan | null; removed: boolean }[] }
 
@@ -24,7 +24,7 @@ const isStanding = ({ recurrence, occurrences }: TrackedItem): boolean =>
   recurrence !== null && (recurrence.every !== 'year' || occurrences.length > 1)
 
 /** A row for each time that an item is due. Only those count. */
-function byOccurrence(source: Source): Source[] {
+function byOccurrence(source: WorkSource): WorkSource[] {
   if (source.item === null) return [{ ...source, uncounted: true }]
   return source.times.map((time) => ({
     ...source,
@@ -36,10 +36,10 @@ function byOccurrence(source: Source): Source[] {
 }
 
 /** Items and measures in the order of the text, then added work. */
-export function sourcesOf({ baseline, state, reportsOn, link, nameOf }: RowContext): Source[] {
+export function workSourcesOf({ baseline, state, reportsOn, link, nameOf }: RowContext): WorkSource[] {
   const isReported = (key: string): boolean => reportsOn([key]).length > 0
   const targets = new Set([...state.changes.values()].map(({ into }) => into))
-  const items = baseline.items.flatMap((item): Source[] => {
+  const items = baseline.items.flatMap((item): WorkSource[] => {
     const { key, block, section, removed, task, into } = item
     const times = item.occurrences.filter((one) => !(one.removed || item.inReview) || isReported(one.key))
     if (times.length === 0 && !isReported(key)) return []
@@ -66,7 +66,7 @@ export function sourcesOf({ baseline, state, reportsOn, link, nameOf }: RowConte
     .filter(({ key, proposed, removed }) =>
       isReported(key) ? true : !removed && (proposed || state.changes.has(key) || targets.has(key)),
     )
-    .map(({ key, title, quote, block, section, owners, removed, into }): Source => ({
+    .map(({ key, title, quote, block, section, owners, removed, into }): WorkSource => ({
       key,
       into,
       kind: 'measure',
@@ -83,7 +83,7 @@ export function sourcesOf({ baseline, state, reportsOn, link, nameOf }: RowConte
     adds && isReported(id) ? [[id, { ...adds, author, span: { first: date, last: date } }] as const] : [],
   )
   const added = [...byReports, ...[...state.added].filter(([, { goal }]) => !goal)].map(
-    ([key, { title, section, span, unplanned, author }]): Source => {
+    ([key, { title, section, span, unplanned, author }]): WorkSource => {
       const name = nameOf(author)
       return {
         key,

@@ -2,7 +2,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import type { Section } from '#shared/plan/plan.ts'
 
 /** Where a row is in the plan. */
-export type Theme = {
+export type RowTheme = {
   /** The nearest heading above. */
   section: BlockId | null
   /** That heading and those above it, outermost first. */
@@ -19,8 +19,8 @@ function numberOf({ heading }: Section): string {
   return bracketed === undefined ? plain : `(${bracketed})`
 }
 
-export function themeFinder(sections: readonly Section[]): (section: BlockId | null) => Theme {
-  const themes = new Map<BlockId | null, Theme>()
+export function themeFinder(sections: readonly Section[]): (section: BlockId | null) => RowTheme {
+  const themes = new Map<BlockId | null, RowTheme>()
   let path: Section[] = []
   for (const section of sections) {
     path = [...path.filter(({ level }) => level < section.level), section]

@@ -1,10 +1,10 @@
 import { mergeGroups } from '#shared/record/progress/merges.ts'
-import { hull, lastStatus, movesOf, occurrencesOf } from './occurrences.ts'
-import { type Row, type RowStatus, totalsOf, type Work } from './rows.ts'
-import { type RowContext, type Source, sourcesOf } from './sources.ts'
+import { hull, lastStatus, movesOf, workOfSource } from './occurrences.ts'
+import { type ProgressRow, type RowStatus, reportTotals, type Work } from './rows.ts'
+import { type RowContext, type WorkSource, workSourcesOf } from './sources.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
-import { type Theme, themeFinder } from './themes.ts'
+import { type RowTheme, themeFinder } from './themes.ts'
 
 const isTold = ({ note, sentence, honour, participants, files, spent }: Report): boolean =>
   spent === undefined && Boolean(note || sentence || honour || participants || files?.length)
@@ -20,7 +20,10 @@ function statusOf(reports: readonly Report[], occurrences: readonly Work[]): Row
   return reports.some(isTold) ? 'under-way' : 'unreported'
 }
 
-function rowOf(parts: readonly [Source, ...Source[]], context: RowContext): Omit<Row, keyof Theme> {
+function rowOf(
+  parts: readonly [WorkSource, ...WorkSource[]],
+  context: RowContext,
+): Omit<ProgressRow, keyof RowTheme> {
   const [{ times: _times, into: _into, ...head }, ...merged] = parts
   const { reportsOn, state } = context
   const change = state.changes.get(head.key)
@@ -35,7 +38,7 @@ function rowOf(parts: readonly [Source, ...Source[]], context: RowContext): Omit
   const whole = reportsOn(rowKeys)
   const row = { key: head.key, title, hasParts: timed.length > 1 }
   const occurrences = timed.flatMap((part) =>
-    occurrencesOf(
+    workOfSource(
       part,
       { ...row, whole: head.kind === 'standing' ? reportsOn([...rowKeys, part.key]) : whole },
       context,
@@ -54,7 +57,7 @@ function rowOf(parts: readonly [Source, ...Source[]], context: RowContext): Omit
   return {
     ...head,
     ...(context.baseline.tracksTable && isBareMeasure && { isOptional: true }),
-    ...totalsOf(reports),
+    ...reportTotals(reports),
     title,
     originalTitle: head.title,
     goal: null,
@@ -71,9 +74,9 @@ function rowOf(parts: readonly [Source, ...Source[]], context: RowContext): Omit
 }
 
 /** The rows of items, measures and added work, hidden ones included. */
-export function workRows(context: RowContext): Row[] {
+export function workRows(context: RowContext): ProgressRow[] {
   const themeOf = themeFinder(context.baseline.sections)
-  return mergeGroups(sourcesOf(context), context.state.changes).map((parts) => ({
+  return mergeGroups(workSourcesOf(context), context.state.changes).map((parts) => ({
     ...rowOf(parts, context),
     ...themeOf(parts[0].section),
   }))

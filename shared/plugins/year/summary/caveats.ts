@@ -4,7 +4,7 @@
  */
 import { keyTerms, normal } from '#shared/documents/polish/terms.ts'
 import { pattern, withFlags, words } from '#shared/reading/reader/text.ts'
-import type { Row } from '../progress/rows.ts'
+import type { ProgressRow } from '../progress/rows.ts'
 
 const NEGATION =
   /[不没未无非否冇]|(?:\b(?:no|not|none|nobody|nothing|never|neither|nor|cannot|without|un(?!ion|i[tv])[a-z]{3,})|n['’]t|(?:did|was|were|could|has|have)nt)\b/u
@@ -25,7 +25,7 @@ const HARMLESS = /不[错少断低]|非常|无[比论]|改[善进]|\bno (?:fewer
 
 const plain = (note: string): string => normal(note).replace(HARMLESS, ' ')
 
-export const caveatsOf = ({ reports }: Row): string[] =>
+export const caveatsOf = ({ reports }: ProgressRow): string[] =>
   reports.flatMap(({ note = '' }) => (plain(note).search(CAVEAT) < 0 ? [] : note))
 
 /** What a caveat is about: 讲座 in 讲座没办. */

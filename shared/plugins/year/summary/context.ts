@@ -1,7 +1,7 @@
 import type { Plan } from '#shared/plan/plan.ts'
 import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import type { Progress } from '../progress/rollUp.ts'
-import type { Row } from '../progress/rows.ts'
+import type { ProgressRow } from '../progress/rows.ts'
 import { cutoffOf, progressThrough } from './period.ts'
 import { EN } from './words/en.ts'
 import { HANS, type SummaryWords } from './words/zh-Hans.ts'
@@ -16,7 +16,7 @@ export type Context = {
   words: SummaryWords
   cutoff: string | undefined
   /** Rows that were due in the period or have an outcome. */
-  rows: Row[]
+  rows: ProgressRow[]
 }
 
 export function createContext(latest: Progress, kind: SummaryKind): Context {
@@ -24,7 +24,7 @@ export function createContext(latest: Progress, kind: SummaryKind): Context {
   const words = WORDS[lang]
   const cutoff = cutoffOf(latest.baseline, kind)
   const progress = cutoff === undefined ? latest : progressThrough(latest, cutoff)
-  const isUpcoming = ({ kind, status, span }: Row): boolean =>
+  const isUpcoming = ({ kind, status, span }: ProgressRow): boolean =>
     cutoff !== undefined &&
     (status === 'unreported' || status === 'not-started') &&
     (span === null || (kind === 'standing' ? span.first : span.last) > cutoff)

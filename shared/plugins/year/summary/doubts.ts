@@ -4,16 +4,16 @@
  */
 import type { Doubt } from '#shared/documents/polish/sources.ts'
 import { hashOf } from '#shared/plan/lib/hash.ts'
-import { isUnreported, type Row } from '../progress/rows.ts'
+import { isUnreported, type ProgressRow } from '../progress/rows.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
 import { caveatsOf, subjectOf } from './caveats.ts'
 import type { Entered, RowFacts } from './factSheet.ts'
-import { splitSentences } from './text.ts'
-import { clausesOf, factsIn, type Found, states } from '#shared/documents/polish/facts.ts'
-import { keyTerms, nameTerms, namesWork, termSet } from '#shared/documents/polish/terms.ts'
+import { sentencesOfText } from './text.ts'
+import { unnumberedClauses, factsIn, type LocatedFact, statesFact } from '#shared/documents/polish/facts.ts'
+import { keyTerms, nameTerms, termsNameWork, termSet } from '#shared/documents/polish/terms.ts'
 
 /** A row, or a line of the answers. */
-type Source = { line: string; terms: string[]; nameLength: number; states: (fact: Found) => boolean }
+type Source = { line: string; terms: string[]; nameLength: number; states: (fact: LocatedFact) => boolean }
 
 /** In a name of at most so many terms, one that no other row has is enough to mention it. */
 const SHORT_NAME = 8
@@ -22,15 +22,15 @@ const WEIGHT = { beyond: 0.5, unusual: 0.4 }
 /** A figure is misplaced if other work scores at least `min`, and its own less than `share` of that. */
 const SUBJECT = { min: 0.5, share: 0.75 }
 
-const isMonth = ({ key }: Found): boolean => /\d月/u.test(key)
-const isCompared = ({ kind, key, isArticle }: Found): boolean =>
+const isMonth = ({ key }: LocatedFact): boolean => /\d月/u.test(key)
+const isCompared = ({ kind, key, isArticle }: LocatedFact): boolean =>
   kind === 'figure' && !isArticle && /\d/u.test(key) && !/\d{4}年/u.test(key)
 
 const sourceOf = (line: string, name: string, notes = '', quote = ''): Source => ({
   line,
   terms: keyTerms(`${name}\n${notes}`),
   nameLength: keyTerms(name).length,
-  states: states(`${line}\n${quote}`),
+  states: statesFact(`${line}\n${quote}`),
 })
 
 function sourcesOf({ rows, lists }: Entered): Source[] {
@@ -41,7 +41,7 @@ function sourcesOf({ rows, lists }: Entered): Source[] {
 }
 
 /** Finds the figures of a sentence that were entered for other work than the words around them name. */
-function misplacedFinder(entered: Entered): (sentence: string) => { fact: Found; line: string }[] {
+function misplacedFinder(entered: Entered): (sentence: string) => { fact: LocatedFact; line: string }[] {
   const sources = sourcesOf(entered)
   const users = Map.groupBy(
     sources.flatMap(({ terms }) => terms),
@@ -53,7 +53,7 @@ function misplacedFinder(entered: Entered): (sentence: string) => { fact: Found;
     return Math.min(1, weights.reduce((sum, one) => sum + one, 0) / (nameLength === 1 ? 1 : 2))
   }
   /** The line to show if the figure in the clause `at` is misplaced. */
-  const lineFor = (fact: Found, at: number, clauses: readonly Set<string>[]): string | null => {
+  const lineFor = (fact: LocatedFact, at: number, clauses: readonly Set<string>[]): string | null => {
     const isNaming = clauses.map((terms) => sources.some((source) => scoreOf(source, terms) >= SUBJECT.min))
     const weightOf = (other: number): number => {
       const nearer = other > at ? isNaming.slice(at, other) : isNaming.slice(other + 1, at + 1)
@@ -74,7 +74,7 @@ function misplacedFinder(entered: Entered): (sentence: string) => { fact: Found;
     return (isMonth(fact) ? subject : owner).source.line
   }
   return (sentence) => {
-    const clauses = clausesOf(sentence)
+    const clauses = unnumberedClauses(sentence)
     const terms = clauses.map(termSet)
     return clauses.flatMap((clause, at) =>
       factsIn(clause, []).flatMap((fact) => {
@@ -86,11 +86,11 @@ function misplacedFinder(entered: Entered): (sentence: string) => { fact: Found;
 }
 
 /** Whether a sentence with these terms may be about the row. `taken` has the terms of the other rows' names. */
-function mayMention(terms: ReadonlySet<string>, row: Row, taken: ReadonlySet<string>): boolean {
+function mayMention(terms: ReadonlySet<string>, row: ProgressRow, taken: ReadonlySet<string>): boolean {
   const own = nameTerms(row.title)
   const unique = own.filter((term) => terms.has(term) && !taken.has(term)).length
   const names = [row.title, row.originalTitle, ...row.merged.map(({ title }) => title)]
-  return unique >= (own.length > SHORT_NAME ? 2 : 1) || names.some((name) => namesWork(terms, name))
+  return unique >= (own.length > SHORT_NAME ? 2 : 1) || names.some((name) => termsNameWork(terms, name))
 }
 
 const titleTerms = (rows: readonly RowFacts[]): Set<string> =>
@@ -132,7 +132,7 @@ function setbackFinder({ rows }: Entered): (sentence: string) => string[] {
     isSetback
       ? mayMention(terms, row, taken)
       : nameTerms(row.title).some((term) => terms.has(term) && !taken.has(term)) &&
-        namesWork(terms, row.title)
+        termsNameWork(terms, row.title)
   /** Work that is reported as done, although its paragraph or section has a goal that was missed. */
   const tickedWith = ({ row: goal, isSetback }: RowFacts): RowFacts[] =>
     others.filter(
@@ -147,7 +147,7 @@ function setbackFinder({ rows }: Entered): (sentence: string) => string[] {
   return (sentence) => {
     const terms = termSet(sentence)
     const shown = watched.flatMap((one) => {
-      const ticked = tickedWith(one).filter(({ row }) => namesWork(terms, row.title))
+      const ticked = tickedWith(one).filter(({ row }) => termsNameWork(terms, row.title))
       return ticked.length > 0 || mentions(terms, one) ? [...ticked, one] : []
     })
     return [...new Set(shown.map(({ line }) => line))]
@@ -166,7 +166,7 @@ export function doubtFinder(entered: Entered): (paragraph: string) => Doubt[] {
   const [setbacksIn, misplacedIn] = [setbackFinder(entered), misplacedFinder(entered)]
   const caveatsIn = caveatFinder(entered)
   return (paragraph) =>
-    splitSentences(paragraph).flatMap((whole) => {
+    sentencesOfText(paragraph).flatMap((whole) => {
       const sentence = whole.trim()
       const setbacks = [...new Set([...setbacksIn(sentence), ...caveatsIn(sentence)])]
       return [

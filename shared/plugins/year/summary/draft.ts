@@ -8,13 +8,13 @@ import { PROGRESS_WORDS } from '../progress/words.ts'
 import type { SummaryAnswers } from '#shared/record/summaryAnswers.ts'
 import type { Stamps } from '#shared/text/draftedFrom.ts'
 import { type Context, createContext } from './context.ts'
-import type { Entry } from './entries.ts'
+import type { SummaryEntry } from './entries.ts'
 import { stampsOf } from './factSheet.ts'
-import { authorOf, periodOf, signatureOf, titleOf } from './frame.ts'
-import { type Outline, outlineOf, type Theme } from './outline.ts'
-import { goalLine, tableOf } from './table.ts'
-import { asName, asSentence, isSameName, linesOf, paragraphs, withoutName } from './text.ts'
-import type { Offered } from './themes.ts'
+import { summarySigner, summaryPeriodOf, signatureOf, summaryTitleOf } from './frame.ts'
+import { type SummaryOutline, summaryOutlineOf, type SummaryTheme } from './outline.ts'
+import { goalLine, summaryTableLines } from './table.ts'
+import { asName, asSentence, hasSameLetters, answerPoints, paragraphs, withoutName } from './text.ts'
+import type { OfferedSentence } from './themes.ts'
 
 const LISTED_STATUSES = ['done', 'under-way', 'postponed', 'cancelled', 'not-started'] as const
 const MAX_PHOTOS_PER_PART = 3
@@ -32,7 +32,7 @@ export type DraftOptions = {
   /** Appends the table. Without it, each goal's result gets a sentence. */
   table?: boolean
 }
-export type Summary = { front: Front; blocks: Block[]; draftedFrom: Stamps }
+export type SummaryDraft = { front: Front; blocks: Block[]; draftedFrom: Stamps }
 
 const paragraph = (text: string): DraftBlock => ({ kind: 'paragraph', text })
 
@@ -47,11 +47,11 @@ const headingOf = (name: string, text: string): DraftBlock => ({
 const section = (name: string, text: string, body: readonly DraftBlock[]): DraftBlock[] =>
   body.length === 0 ? [] : [headingOf(name, text), ...body]
 
-const ticked = (offered: readonly Offered[]): string[] =>
+const ticked = (offered: readonly OfferedSentence[]): string[] =>
   offered.flatMap(({ text, isTicked }) => (isTicked ? text : []))
 
 /** A sentence for each status, naming its rows. */
-function statusLists({ words }: Context, entries: readonly Entry[], isAfterDone: boolean): string[] {
+function statusLists({ words }: Context, entries: readonly SummaryEntry[], isAfterDone: boolean): string[] {
   return LISTED_STATUSES.flatMap((status) => {
     const names = new Set(entries.flatMap(({ row, name }) => (row.status === status ? name : [])))
     const frame = status === 'done' && isAfterDone ? words.moreDone : words.listed[status]
@@ -59,11 +59,15 @@ function statusLists({ words }: Context, entries: readonly Entry[], isAfterDone:
   })
 }
 
-const isDone = ({ row }: Entry): boolean => row.status === 'done'
-const hasSentences = ({ sentences }: Entry): boolean => sentences.length > 0
+const isDone = ({ row }: SummaryEntry): boolean => row.status === 'done'
+const hasSentences = ({ sentences }: SummaryEntry): boolean => sentences.length > 0
 
 /** The rows' own sentences, then lists of the rows that have none. `earlier` rows were told above. */
-function tell(context: Context, entries: readonly Entry[], earlier: readonly Entry[]): string[] {
+function tell(
+  context: Context,
+  entries: readonly SummaryEntry[],
+  earlier: readonly SummaryEntry[],
+): string[] {
   const told = entries.filter(hasSentences)
   const listed = entries.filter((one) => !hasSentences(one))
   return [
@@ -73,16 +77,16 @@ function tell(context: Context, entries: readonly Entry[], earlier: readonly Ent
 }
 
 /** The plan's ticked sentences, the starred rows, then the others. */
-function passagesOf(context: Context, { name, approach, entries }: Theme): string[] {
+function passagesOf(context: Context, { name, approach, entries }: SummaryTheme): string[] {
   // The heading names such a row already.
-  const rows = entries.filter((one) => hasSentences(one) || !isDone(one) || !isSameName(one.name, name))
+  const rows = entries.filter((one) => hasSentences(one) || !isDone(one) || !hasSameLetters(one.name, name))
   const starred = rows.filter(({ isStarred }) => isStarred)
   const others = rows.filter(({ isStarred }) => !isStarred)
   return [...ticked(approach), ...tell(context, starred, []), ...tell(context, others, starred)]
 }
 
 /** A goal without a sentence is in the table, or else gets one from its result. */
-function withGoalsTold(context: Context, theme: Theme, hasTable: boolean): Theme {
+function withGoalsTold(context: Context, theme: SummaryTheme, hasTable: boolean): SummaryTheme {
   const { words, lang } = context
   const { verdict, comma } = PROGRESS_WORDS[lang]
   const entries = theme.entries.flatMap((entry) => {
@@ -96,7 +100,7 @@ function withGoalsTold(context: Context, theme: Theme, hasTable: boolean): Theme
   return { ...theme, entries }
 }
 
-function partOf(context: Context, theme: Theme, hasPhotos: boolean): DraftBlock[] {
+function partOf(context: Context, theme: SummaryTheme, hasPhotos: boolean): DraftBlock[] {
   const texts = paragraphs(context, passagesOf(context, theme))
   const name = `part-${hashOf(theme.id).toString(36)}`
   // It was only ticked. An empty line below it would outlast a pasted version.
@@ -107,7 +111,7 @@ function partOf(context: Context, theme: Theme, hasPhotos: boolean): DraftBlock[
   ])
 }
 
-function photos(entries: readonly Entry[]): DraftBlock[] {
+function photos(entries: readonly SummaryEntry[]): DraftBlock[] {
   const captioned = entries.flatMap(({ row, photo }): DraftBlock[] => {
     if (photo === undefined) return []
     const text = asName(row.title)
@@ -120,7 +124,7 @@ function photos(entries: readonly Entry[]): DraftBlock[] {
 
 /** The highlights and honours that were typed, unless `body` has them word for word. */
 function achievements({ words }: Context, answers: SummaryAnswers, body: string): string[] {
-  const untold = (text = ''): string[] => linesOf(text).filter((line) => !body.includes(asName(line)))
+  const untold = (text = ''): string[] => answerPoints(text).filter((line) => !body.includes(asName(line)))
   const honours = untold(answers.honours).map(asName)
   return [
     ...untold(answers.highlights?.join('\n')).map((line) => asSentence(line, words)),
@@ -129,7 +133,7 @@ function achievements({ words }: Context, answers: SummaryAnswers, body: string)
 }
 
 function closing({ words }: Context, { shortcomings = '', priorities = '' }: SummaryAnswers): DraftBlock[] {
-  const [gaps, steps] = [linesOf(shortcomings), linesOf(priorities)]
+  const [gaps, steps] = [answerPoints(shortcomings), answerPoints(priorities)]
   const list = (lead: string, lines: readonly string[]): DraftBlock[] => {
     const points = lines.map((line, at) => words.point(at, lines.length) + asSentence(line, words))
     return points.length > 0 ? [paragraph(lead + points.join(words.space))] : []
@@ -141,11 +145,14 @@ function closing({ words }: Context, { shortcomings = '', priorities = '' }: Sum
   ])
 }
 
-function appendix(context: Context, { themes }: Outline): { notice: DraftBlock[]; pages: DraftBlock[] } {
+function appendix(
+  context: Context,
+  { themes }: SummaryOutline,
+): { notice: DraftBlock[]; pages: DraftBlock[] } {
   const { attachment, title } = context.words.table
   const kept = new Set(themes.flatMap(({ entries }) => entries.map(({ row }) => row.key)))
   const goals = context.progress.goals.filter(({ key }) => kept.has(key))
-  const cells = tableOf(context, goals).flatMap((line, row) =>
+  const cells = summaryTableLines(context, goals).flatMap((line, row) =>
     line.map((text, column): DraftBlock => ({
       kind: 'cell',
       text,
@@ -168,19 +175,19 @@ export function draftSummary(
   kind: SummaryKind,
   today: string,
   { answers = {}, committee = '', table = true }: DraftOptions = {},
-): Summary {
+): SummaryDraft {
   const context = createContext(progress, kind)
   const { words } = context
   const { root, span, lang } = progress.baseline
-  const author = authorOf(context, committee)
-  const outline = outlineOf(context, answers.outline)
+  const author = summarySigner(context, committee)
+  const outline = summaryOutlineOf(context, answers.outline)
   const parts = outline.themes.flatMap((theme) =>
     partOf(context, withGoalsTold(context, theme, table), answers.photos ?? false),
   )
   const opening = [
     ...ticked(outline.opening),
     ...achievements(context, answers, parts.map(({ text }) => text).join('\n')),
-    words.opening(author, periodOf(context)),
+    words.opening(author, summaryPeriodOf(context)),
   ]
   const { notice, pages } = table ? appendix(context, outline) : { notice: [], pages: [] }
   const signature = signatureOf(context, author, today).map((line): DraftBlock => ({
@@ -189,7 +196,7 @@ export function draftSummary(
   }))
   const [ending = paragraph(''), ...rest] = [...notice, ...signature]
   const drafts: DraftBlock[] = [
-    { kind: 'heading', level: 0, number: null, text: titleOf(context, author), name: 'opening' },
+    { kind: 'heading', level: 0, number: null, text: summaryTitleOf(context, author), name: 'opening' },
     ...(progress.reports.some(({ invented }) => invented) ? [paragraph(words.invented)] : []),
     paragraph(opening.join(words.space)),
     ...parts,

@@ -2,14 +2,14 @@
 import { type Attachment, isImageType } from '#shared/plan/files/file.ts'
 import { hashOf } from '#shared/plan/lib/hash.ts'
 import { isShared } from '#shared/record/audience.ts'
-import type { Row } from '../progress/rows.ts'
+import type { ProgressRow } from '../progress/rows.ts'
 import { printedSentences } from '../progress/sentence.ts'
 import type { RowChoice } from '#shared/record/summaryAnswers.ts'
 import type { Context } from './context.ts'
 import { asName, asSentence } from './text.ts'
 
-export type Entry = {
-  row: Row
+export type SummaryEntry = {
+  row: ProgressRow
   /** Stands in a list if there are no `sentences`. */
   name: string
   /** What is printed: the rewording, and the reported sentences that it does not replace. */
@@ -24,12 +24,12 @@ export type Entry = {
 export const hashText = (text: string): string => hashOf(text).toString(36)
 
 /** How often a row that is due several times was done; '' if it always or never was. */
-export function timesDone({ words }: Context, { occurrences }: Row): string {
+export function timesDone({ words }: Context, { occurrences }: ProgressRow): string {
   const done = occurrences.filter(({ status }) => status === 'done').length
   return done > 0 && done < occurrences.length ? words.times(done) : ''
 }
 
-function reportedSentences(context: Context, row: Row): string[] {
+function reportedSentences(context: Context, row: ProgressRow): string[] {
   const { words, lang } = context
   const printed = printedSentences(row, lang)
   const sentences = printed.map(({ text }) => asSentence(text, words))
@@ -41,7 +41,11 @@ function reportedSentences(context: Context, row: Row): string[] {
 }
 
 /** Null for a row that nobody has reported on, or that a stored outline leaves out. */
-export function entryOf(context: Context, row: Row, choice: RowChoice | undefined): Entry | null {
+export function summaryEntryOf(
+  context: Context,
+  row: ProgressRow,
+  choice: RowChoice | undefined,
+): SummaryEntry | null {
   const { words } = context
   const { text, replaces = [], starred = false, omitted = false } = choice ?? {}
   const reported = reportedSentences(context, row)

@@ -2,10 +2,10 @@
 import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import { hashOf } from '#shared/plan/lib/hash.ts'
 import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
-import { formatDay, formatFigure, formatSpan, formatWhen } from '../progress/format.ts'
+import { formatReportDay, formatFigure, formatSpan, formatWhen } from '../progress/format.ts'
 import { isMet } from '../progress/goalResult.ts'
 import type { Progress } from '../progress/rollUp.ts'
-import { ownTotals, type Row } from '../progress/rows.ts'
+import { ownTotals, type ProgressRow } from '../progress/rows.ts'
 import { proposeSentence } from '../progress/sentence.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
@@ -13,13 +13,13 @@ import type { SummaryAnswers } from '#shared/record/summaryAnswers.ts'
 import type { Stamps } from '#shared/text/draftedFrom.ts'
 import { type Context, createContext } from './context.ts'
 import { timesDone } from './entries.ts'
-import { periodOf } from './frame.ts'
-import { outlineOf } from './outline.ts'
+import { summaryPeriodOf } from './frame.ts'
+import { summaryOutlineOf } from './outline.ts'
 import { monthAt } from './period.ts'
-import { linesOf } from './text.ts'
+import { answerPoints } from './text.ts'
 
 export type RowFacts = {
-  row: Row
+  row: ProgressRow
   /** Its name, time, status and reports. */
   line: string
   /** What members wrote about it. */
@@ -47,13 +47,13 @@ export type Entered = {
 
 const SETBACKS: ReadonlySet<string | undefined> = new Set(['cancelled', 'postponed', 'not-started'])
 
-function isSetback({ goal, status, occurrences }: Row): boolean {
+function isSetback({ goal, status, occurrences }: ProgressRow): boolean {
   if (goal) return goal.verdict !== 'unreported' && !isMet(goal)
   return SETBACKS.has(status) || occurrences.some(({ statusReport }) => SETBACKS.has(statusReport?.status))
 }
 
 /** Without the planned day, which a tick does not vouch for. */
-function monthsOf({ lang, words }: Context, row: Row): string {
+function monthsOf({ lang, words }: Context, row: ProgressRow): string {
   if (row.kind === 'standing') return formatWhen(row, lang)
   const times = row.occurrences.flatMap(({ span }) => {
     if (span === null) return []
@@ -64,7 +64,7 @@ function monthsOf({ lang, words }: Context, row: Row): string {
 }
 
 /** The planned time counts as the actual one only for work that was done within it. */
-function timeOf(context: Context, row: Row): string {
+function timeOf(context: Context, row: ProgressRow): string {
   const { span, status, statusReport, kind } = row
   if (span === null || kind === 'goal') return ''
   const { date = '', asPlanned } = statusReport ?? {}
@@ -72,7 +72,7 @@ function timeOf(context: Context, row: Row): string {
   return isKept ? monthsOf(context, row) : context.words.facts.planned(monthsOf(context, row))
 }
 
-function outcomeOf(context: Context, row: Row): string[] {
+function outcomeOf(context: Context, row: ProgressRow): string[] {
   const { lang, words } = context
   const terms = PROGRESS_WORDS[lang]
   const { goal, status, occurrences } = row
@@ -93,18 +93,18 @@ function outcomeOf(context: Context, row: Row): string[] {
 }
 
 /** The sentence counts only if someone reworded it: the proposed one repeats the other fields. */
-function wordsOf({ lang }: Context, row: Row, report: Report): string {
+function wordsOf({ lang }: Context, row: ProgressRow, report: Report): string {
   const { note = '', sentence } = report
   return sentence && sentence !== proposeSentence(row, report, lang) ? sentence : note
 }
 
-function lineOf(context: Context, row: Row, rewording: string): string {
+function lineOf(context: Context, row: ProgressRow, rewording: string): string {
   const { lang, words, progress } = context
   const { title, goal, span, reports, honours } = row
   const { participants, spent } = ownTotals(row)
   // A tick has the planned date, and a late report often has the day that it was typed.
   const dayOf = ({ date, asPlanned, status }: Report): string =>
-    asPlanned || goal || !span || date > span.last || status !== 'done' ? '' : formatDay(date, lang)
+    asPlanned || goal || !span || date > span.last || status !== 'done' ? '' : formatReportDay(date, lang)
   const parts = [
     title,
     timeOf(context, row),
@@ -122,7 +122,7 @@ export function enteredFor(latest: Progress, kind: SummaryKind, answers: Summary
   const context = createContext(latest, kind)
   const { lang, words, progress } = context
   const { baseline, budget } = progress
-  const { opening, themes } = outlineOf(context, answers.outline)
+  const { opening, themes } = summaryOutlineOf(context, answers.outline)
   const entries = new Map(
     themes.flatMap(({ name, entries: own }) => own.map((one) => [one.row, { ...one, name }])),
   )
@@ -145,10 +145,10 @@ export function enteredFor(latest: Progress, kind: SummaryKind, answers: Summary
   })
   const answered = (['honours', 'shortcomings', 'priorities'] as const).map((name) => ({
     name,
-    lines: linesOf(answers[name] ?? ''),
+    lines: answerPoints(answers[name] ?? ''),
   }))
   const written = [
-    { name: 'highlights', lines: linesOf(answers.highlights?.join('\n') ?? '') } as const,
+    { name: 'highlights', lines: answerPoints(answers.highlights?.join('\n') ?? '') } as const,
     ...answered,
   ]
   const spending = budget.spent > 0 ? [formatFigure(budget.spent, baseline.currency, lang)] : []
@@ -167,7 +167,7 @@ export function enteredFor(latest: Progress, kind: SummaryKind, answers: Summary
       ...progress.rows.flatMap(({ quote, span }) => [quote, formatSpan(span, lang)]),
     ].join('\n'),
     frames: [
-      words.opening('', periodOf(context)),
+      words.opening('', summaryPeriodOf(context)),
       words.title[kind],
       words.closing.both,
       words.shortcomings,
@@ -192,7 +192,7 @@ export function sheetOf(entered: Entered): string[] {
 }
 
 /** Changes when a row's reports do. Summaries store it, so it must not depend on any wording of ours. */
-export function stampOf({ reports }: Row): string {
+export function reportsStamp({ reports }: ProgressRow): string {
   const contents = reports.map((one) => [
     [one.date, one.status, one.until, one.note, one.sentence],
     [one.participants, one.honour, one.value, one.outOf, one.rating, one.spent],
@@ -202,4 +202,4 @@ export function stampOf({ reports }: Row): string {
 
 /** For `markDraftedFrom`. Give the progress that the summary covers. */
 export const stampsOf = ({ rows }: Progress): Stamps =>
-  Object.fromEntries(rows.flatMap((row) => (row.reports.length > 0 ? [[row.key, stampOf(row)]] : [])))
+  Object.fromEntries(rows.flatMap((row) => (row.reports.length > 0 ? [[row.key, reportsStamp(row)]] : [])))

@@ -21,7 +21,7 @@ function isCalendarYear({ span }: Baseline): boolean {
   return monthOf(from) === 1 && monthAt(span.last) === from + 11
 }
 
-export function periodOf({ progress: { baseline }, words, cutoff, lang }: Context): string {
+export function summaryPeriodOf({ progress: { baseline }, words, cutoff, lang }: Context): string {
   const [from, to] = [monthAt(baseline.span.first), monthAt(cutoff ?? baseline.span.last)]
   if (isCalendarYear(baseline)) return words.year(yearOf(from), cutoff !== undefined)
   if (cutoff === undefined && has(baseline.title ?? '', /学期/u)) return words.thisTerm
@@ -30,7 +30,7 @@ export function periodOf({ progress: { baseline }, words, cutoff, lang }: Contex
 }
 
 /** Who signs. The school that signs its union's plan did not do the union's work. */
-export function authorOf({ progress, lang }: Context, committee: string): string {
+export function summarySigner({ progress, lang }: Context, committee: string): string {
   const { organisation, title } = progress.baseline
   const name = asName(
     organisation === null || MASK.test(organisation) || has(organisation, /^(?:每个|各级?)/u)
@@ -41,7 +41,7 @@ export function authorOf({ progress, lang }: Context, committee: string): string
 }
 
 /** Who, when and what: 某某小学2026年工会工作总结. */
-export function titleOf(context: Context, author: string): string {
+export function summaryTitleOf(context: Context, author: string): string {
   const { words, cutoff, progress, lang } = context
   const { baseline } = progress
   const half = isCalendarYear(baseline) ? 'half-year' : 'interim'

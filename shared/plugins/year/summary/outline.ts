@@ -1,18 +1,18 @@
 /** The reported rows under their themes, with the committee's stored choices. */
 import type { OutlineChoices } from '#shared/record/summaryAnswers.ts'
 import type { Context } from './context.ts'
-import { type Entry, entryOf } from './entries.ts'
+import { type SummaryEntry, summaryEntryOf } from './entries.ts'
 import { asName } from './text.ts'
-import { defaultThemes, type Offered, offeredSentences, OPENING } from './themes.ts'
+import { defaultThemes, type OfferedSentence, offeredSentences, OPENING } from './themes.ts'
 
-export type Theme = {
+export type SummaryTheme = {
   id: string
   name: string
-  approach: Offered[]
+  approach: OfferedSentence[]
   /** Starred ones first, and none that was left out. */
-  entries: Entry[]
+  entries: SummaryEntry[]
 }
-export type Outline = { opening: Offered[]; themes: Theme[] }
+export type SummaryOutline = { opening: OfferedSentence[]; themes: SummaryTheme[] }
 
 /** The chosen order. Each other theme goes before the one that follows it by default. */
 function ordered(defaults: readonly string[], chosen: readonly string[]): string[] {
@@ -25,7 +25,7 @@ function ordered(defaults: readonly string[], chosen: readonly string[]): string
   return ids
 }
 
-export function outlineOf(context: Context, choices: OutlineChoices = {}): Outline {
+export function summaryOutlineOf(context: Context, choices: OutlineChoices = {}): SummaryOutline {
   const { progress, words } = context
   const { themes: chosen = [], rows = [], ticked = [] } = choices
   const { names, themeOf } = defaultThemes(context)
@@ -34,12 +34,12 @@ export function outlineOf(context: Context, choices: OutlineChoices = {}): Outli
   const byKey = new Map(rows.map((choice) => [choice.key, choice]))
   const typed = new Map(chosen.map(({ id, name = '' }) => [id, asName(name)]))
   const ids = ordered([...names.keys()], [...typed.keys()])
-  const entries = progress.rows.flatMap((row) => entryOf(context, row, byKey.get(row.key)) ?? [])
+  const entries = progress.rows.flatMap((row) => summaryEntryOf(context, row, byKey.get(row.key)) ?? [])
   const placed = Map.groupBy(entries, ({ row }) => {
     const moved = byKey.get(row.key)?.theme
     return moved !== undefined && ids.includes(moved) ? moved : themeOf(row)
   })
-  const themes = ids.map((id): Theme => ({
+  const themes = ids.map((id): SummaryTheme => ({
     id,
     name: typed.get(id) || names.get(id) || (common.get(id) ?? words.theme.other),
     approach: offered.get(id) ?? [],

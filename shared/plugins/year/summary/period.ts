@@ -2,7 +2,7 @@ import { daysInMonth, isoDate } from '#shared/plan/calendar/days.ts'
 import { parseMonth } from '#shared/plan/calendar/spans.ts'
 import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
-import { isOpen } from '../progress/due.ts'
+import { isOpenWork } from '../progress/due.ts'
 import { type Progress, rollUp } from '../progress/rollUp.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 
@@ -34,7 +34,7 @@ export function progressThrough({ baseline, reports, state }: Progress, cutoff: 
   const isInTime = ({ date }: Report): boolean => date <= cutoff
   const overdue = new Set<string | undefined>(
     rollUpOnly(isInTime)
-      .work.filter((one) => isOpen(one) && one.due !== null && one.due <= cutoff)
+      .work.filter((one) => isOpenWork(one) && one.due !== null && one.due <= cutoff)
       .map(({ key }) => key),
   )
   return rollUpOnly(

@@ -1,7 +1,7 @@
 /** The request that a clerk copies to her own assistant: how to write the summary, and all that it may say. */
 import { isUnreported } from '../progress/rows.ts'
 import { type Entered, sheetOf, toldRows } from './factSheet.ts'
-import { authorOf, signatureOf, titleOf } from './frame.ts'
+import { summarySigner, signatureOf, summaryTitleOf } from './frame.ts'
 
 const MAX_GUIDING_SENTENCES = 8
 /** In Chinese characters. A summary is about half as long again as its facts. */
@@ -19,11 +19,13 @@ const part = (name: string, lines: readonly string[]): string[] =>
 export function writingRequest(entered: Entered, committee: string, today: string): string {
   const { context, guiding, rows, lists } = entered
   const { facts, request } = context.words
-  const author = authorOf(context, committee)
+  const author = summarySigner(context, committee)
   const themes = Map.groupBy(toldRows(entered), ({ theme }) => theme ?? '')
   const unreported = rows.filter(({ row, theme }) => theme === null && isUnreported(row))
   return [
-    request(titleOf(context, author), signatureOf(context, author, today), lengthFor(entered)).join('\n- '),
+    request(summaryTitleOf(context, author), signatureOf(context, author, today), lengthFor(entered)).join(
+      '\n- ',
+    ),
     ...part(facts.guiding, guiding.slice(0, MAX_GUIDING_SENTENCES)),
     ...[...themes].flatMap(([name, own]) =>
       part(

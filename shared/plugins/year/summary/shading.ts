@@ -2,7 +2,7 @@
 import type { Shaded } from '#shared/documents/polish/sources.ts'
 import { type Entered, sheetOf } from './factSheet.ts'
 import { bare, factsIn } from '#shared/documents/polish/facts.ts'
-import { normal, termsOf, withoutCommon } from '#shared/documents/polish/terms.ts'
+import { normal, matchingTerms, withoutCommon } from '#shared/documents/polish/terms.ts'
 
 /** A clause is new with so many new characters in a row, or with fewer that are this share of its uncommon ones. */
 const NEW = { run: 5, count: 3, share: 0.5 }
@@ -21,7 +21,7 @@ export function shader(entered: Entered, people: readonly string[]): (paragraph:
     ...sheetOf(entered),
     ...entered.rows.map(({ line }) => line),
   ].join('\n')
-  const [known, words] = [new Set(termsOf(source)), bare(source)]
+  const [known, words] = [new Set(matchingTerms(source)), bare(source)]
   const hasNewName = (clause: string): boolean => {
     const names = factsIn(clause, people).flatMap(({ kind, key }) => (kind === 'name' ? key : []))
     const others = [...(bare(clause).match(OFFICER) ?? []), ...(clause.match(QUOTED) ?? []).map(bare)]
@@ -32,7 +32,7 @@ export function shader(entered: Entered, people: readonly string[]): (paragraph:
     // One sign for each character: + if it is new, - if it is known, and a space if it is common.
     const signs = rest.replace(/\p{Script=Han}|[a-z]{3,}|[^]/gu, (unit, at: number) => {
       if (unit.length > 2)
-        return (termsOf(unit).every((term) => known.has(term)) ? '-' : '+').repeat(WORD_WEIGHT)
+        return (matchingTerms(unit).every((term) => known.has(term)) ? '-' : '+').repeat(WORD_WEIGHT)
       if (!/\p{Script=Han}/u.test(unit)) return ' '
       return known.has(whole.slice(at, at + 2)) || known.has(whole.slice(at - 1, at + 1)) ? '-' : '+'
     })

@@ -5,8 +5,8 @@ import { formatAmount, targetInWords } from '#shared/reading/render/notes.ts'
 import { ScoreColumn } from '#shared/record/progress/events.ts'
 import { formatChange, formatFigure } from '../progress/format.ts'
 import { isInventedNote } from '../progress/invented.ts'
-import { isCounted } from '../progress/rollUp.ts'
-import type { GoalProgress, Row } from '../progress/rows.ts'
+import { isCountedRow } from '../progress/rollUp.ts'
+import type { GoalProgress, ProgressRow } from '../progress/rows.ts'
 import { isCopied, SCORE_WORDS } from '../progress/scores/words.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
@@ -19,11 +19,11 @@ type Line = readonly [string, string, string]
 const NONE = '—'
 
 function workLines({ rows, words }: Context): Line[] {
-  const count = ({ length }: readonly Row[]): string => words.items(length)
+  const count = ({ length }: readonly ProgressRow[]): string => words.items(length)
   const done = rows.filter(({ status, goal }) => status === 'done' && goal === null)
   const planned = (['monthly', 'standing', 'measure'] as const).flatMap((kind): Line[] => {
-    const isOwn = (row: Row): boolean =>
-      isCounted(row) && (row.kind === 'added' ? 'measure' : row.kind) === kind
+    const isOwn = (row: ProgressRow): boolean =>
+      isCountedRow(row) && (row.kind === 'added' ? 'measure' : row.kind) === kind
     const [all, finished] = [rows.filter(isOwn), done.filter(isOwn)]
     const isReported = all.some(({ status }) => status !== 'unreported')
     return isReported ? [[words.table[kind], count(all), words.table.done(count(finished))]] : []
@@ -101,7 +101,7 @@ function scoreTotals({ words, cutoff, progress: { scores } }: Context): Map<Scor
 }
 
 /** With its header; empty if there is nothing to count. */
-export function tableOf(context: Context, goals: readonly GoalProgress[]): Line[] {
+export function summaryTableLines(context: Context, goals: readonly GoalProgress[]): Line[] {
   const { words, lang, progress } = context
   const scores = scoreTotals(context)
   const lines = [

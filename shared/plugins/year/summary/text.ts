@@ -10,19 +10,19 @@ const PARAGRAPH_LENGTH = 240
 
 const oneLine = (text: string): string => text.trim().replace(/\s*\n\s*/gu, ' ')
 
-export const withoutNumber = (text: string): string => text.replace(LIST_NUMBER, '').trim()
+export const withoutListNumber = (text: string): string => text.replace(LIST_NUMBER, '').trim()
 
 /** For a heading, a cell or a list: on one line, and without a final stop. */
 export const asName = (text: string): string => oneLine(text).replace(/[。.；;，,：:、]{1,3}$/u, '')
 
-const letters = (text: string): string => withoutNumber(text).replace(/[\p{P}\s]/gu, '')
+const letters = (text: string): string => withoutListNumber(text).replace(/[\p{P}\s]/gu, '')
 
 /** Whatever their numbers and punctuation. */
-export const isSameName = (a: string, b: string): boolean => letters(a) === letters(b)
+export const hasSameLetters = (a: string, b: string): boolean => letters(a) === letters(b)
 
 /** Drops the name from the start of 口号，征集了12条。 */
 export function withoutName(text: string, name: string): string {
-  const lead = [...text.matchAll(/，|: /gu)].find(({ index }) => isSameName(text.slice(0, index), name))
+  const lead = [...text.matchAll(/，|: /gu)].find(({ index }) => hasSameLetters(text.slice(0, index), name))
   return lead ? text.slice(lead.index + lead[0].length) : text
 }
 
@@ -31,10 +31,11 @@ export const asSentence = (text: string, { stop }: SummaryWords): string =>
   /[。.！!？?…][”」’"）)]?$/u.test(text.trim()) ? oneLine(text) : oneLine(text).replace(/[；;，,、]?$/u, stop)
 
 /** The points of an answer, without the numbers that the draft gives them again. */
-export const linesOf = (answer: string): string[] => answer.split('\n').map(withoutNumber).filter(Boolean)
+export const answerPoints = (answer: string): string[] =>
+  answer.split('\n').map(withoutListNumber).filter(Boolean)
 
 /** Cuts after each stop outside quotations and brackets. The parts join up to the text. */
-export function splitSentences(text: string): string[] {
+export function sentencesOfText(text: string): string[] {
   const masked = text.replace(ENCLOSED, (part) => '□'.repeat(part.length))
   const ends = [...masked.matchAll(/[。！？]+|\. (?![a-z\d])/gu)].map(
     (match) => match.index + match[0].length,

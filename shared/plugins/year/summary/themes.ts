@@ -2,16 +2,16 @@
 import { monthOf, yearOf } from '#shared/plan/calendar/days.ts'
 import type { Section } from '#shared/plan/plan.ts'
 import { toSimplified } from '#shared/reading/reader/text.ts'
-import type { Row } from '../progress/rows.ts'
+import type { ProgressRow } from '../progress/rows.ts'
 import { themeFinder } from '../progress/themes.ts'
 import { fullWidthEdits } from '#shared/text/punctuation.ts'
 import type { Context } from './context.ts'
 import { hashText } from './entries.ts'
 import { monthAt } from './period.ts'
-import { asName, asSentence, splitSentences, withoutNumber } from './text.ts'
+import { asName, asSentence, sentencesOfText, withoutListNumber } from './text.ts'
 
 /** A whole sentence of the plan. A stored outline may have ticked it, for the draft to quote. */
-export type Offered = { text: string; isTicked: boolean }
+export type OfferedSentence = { text: string; isTicked: boolean }
 
 export const OPENING = 'opening'
 
@@ -22,7 +22,7 @@ const GENERIC =
   /^(?:主要|具体|重点|总体|\d{4}|[全本今明]?年度?|[上下]半年|[本上下新]学期|下一步|工会|工作|任务|措施|内容|目标|要[求点]|活动|思路|安排|计划|打算|保障|推进|实施|其[他它]|方面|如下|[及与和的、])+$|^(?:main |key |our )?(?:measures|goals|objectives|priorities|activities|actions|other)$/iu
 
 function nameOf({ heading }: Section): string {
-  const name = asName(withoutNumber(heading))
+  const name = asName(withoutListNumber(heading))
   const units = name.split('')
   for (const { from, text } of fullWidthEdits(name)) units[from] = text
   return units.join('')
@@ -39,7 +39,7 @@ function fieldIn(path: readonly Section[]): Section | undefined {
 const start = (date: string): number => monthAt(date) - ((monthOf(monthAt(date)) - 1) % 3)
 
 /** The first month of the quarter in which it was done or planned; null if it has none or several. */
-function quarterOf({ span, status, statusReport, occurrences }: Row): number | null {
+function quarterOf({ span, status, statusReport, occurrences }: ProgressRow): number | null {
   if (span === null) return null
   const done = status === 'done' && occurrences.length === 1 ? statusReport : null
   // A tick on postponed work has the new date.
@@ -60,7 +60,7 @@ export function defaultThemes({ progress, words }: Context) {
       (monthOf(month) - 1) / 3,
       isOneYear && span.first.startsWith(`${yearOf(month)}`) ? null : yearOf(month),
     )
-  const themeOf = (row: Row): string => {
+  const themeOf = (row: ProgressRow): string => {
     const field = fieldIn(row.theme)
     if (field) return field.block
     if (row.kind === 'goal') return 'goals'
@@ -87,7 +87,7 @@ export function defaultThemes({ progress, words }: Context) {
 export function offeredSentences(
   { progress, words }: Context,
   ticked: readonly string[],
-): Map<string, Offered[]> {
+): Map<string, OfferedSentence[]> {
   const { sections, prose, items } = progress.baseline
   const pathOf = themeFinder(sections)
   const tracked = new Set([...progress.rows, ...progress.hidden, ...items].map(({ block }) => block))
@@ -102,8 +102,8 @@ export function offeredSentences(
     // Elsewhere, a line without a stop is a label, a name or a date.
     const isPreface = path.some(({ kind }) => PREFACE.has(kind))
     const theme = field?.block ?? (section && worked.has(section) ? 'work' : OPENING)
-    return splitSentences(withoutNumber(text))
-      .map(withoutNumber)
+    return sentencesOfText(withoutListNumber(text))
+      .map(withoutListNumber)
       .filter((one) => one !== '' && (isPreface || /[。！？.]$/u.test(one)))
       .map((one) => ({
         theme,

@@ -1,34 +1,34 @@
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Section } from '#shared/plan/plan.ts'
 import type { DateSpan } from '#shared/record/progress/baseline.ts'
-import type { Owner } from '../progress/owners.ts'
+import type { WorkOwner } from '../progress/owners.ts'
 import type { Progress } from '../progress/rollUp.ts'
-import type { GoalProgress, Row, RowStatus, Work } from '../progress/rows.ts'
+import type { GoalProgress, ProgressRow, RowStatus, Work } from '../progress/rows.ts'
 import { themeFinder } from '../progress/themes.ts'
 
 /** What the year view and calendar feeds show: one occurrence of a row, or a goal's deadline. */
-export type Entry = {
+export type YearEntry = {
   key: string
-  row: Row
+  row: ProgressRow
   title: string
   /** After postponements; null without a date. */
   span: DateSpan | null
-  owners: Owner[]
+  owners: WorkOwner[]
   section: BlockId | null
 } & ({ work: Work; goal?: never } | { goal: GoalProgress; work?: never })
 
 /** '' matches everything. `owner` is an `ownerKey`. */
-export type Filter = { owner: string; section: string }
+export type YearFilter = { owner: string; section: string }
 
 /** Such work stays at its planned time, where it is not forgotten. */
-export const awaitsDate = ({ work }: Entry): boolean => work?.status === 'postponed' && work.due === null
+export const awaitsDate = ({ work }: YearEntry): boolean => work?.status === 'postponed' && work.due === null
 
 const currentSpan = ({ span, due }: Work): DateSpan | null =>
   due === null || due === span?.last ? span : { first: due, last: due }
 
 /** A measure has an entry only once it has a date. */
-export function entriesOf({ rows }: Progress): Entry[] {
-  return rows.flatMap((row): Entry[] => {
+export function yearEntriesOf({ rows }: Progress): YearEntry[] {
+  return rows.flatMap((row): YearEntry[] => {
     const { title, goal } = row
     if (goal !== null) {
       const { key, people: owners, section, due, removed } = goal
@@ -49,14 +49,14 @@ export const statusOf = ({ status, statusReport }: Work): RowStatus =>
   statusReport === null ? 'unreported' : status
 
 /** 王芳 and 王老师 are one owner if the roster links them. */
-export const ownerKey = ({ user, name }: Owner): string => user ?? name
+export const ownerKey = ({ user, name }: WorkOwner): string => user ?? name
 
 /** A section includes its subsections. */
 export function filterEntries(
-  entries: readonly Entry[],
+  entries: readonly YearEntry[],
   sections: readonly Section[],
-  { owner, section }: Filter,
-): Entry[] {
+  { owner, section }: YearFilter,
+): YearEntry[] {
   const themeOf = themeFinder(sections)
   return entries.filter(
     (entry) =>

@@ -2,21 +2,21 @@ import { daysInMonth, type MonthIndex } from '#shared/plan/calendar/days.ts'
 import { parseDate, PART_DAYS } from '#shared/plan/calendar/spans.ts'
 import { Part } from '#shared/plan/plan.ts'
 import type { DateSpan } from '#shared/record/progress/baseline.ts'
-import type { Row, Work } from '../progress/rows.ts'
-import type { Entry } from './entries.ts'
+import type { ProgressRow, Work } from '../progress/rows.ts'
+import type { YearEntry } from './entries.ts'
 
 export const LANES = [...Part.options, 'whole'] as const
 export type Lane = (typeof LANES)[number]
 
-export type MonthRow = { month: MonthIndex; lanes: Record<Lane, Entry[]> }
+export type MonthRow = { month: MonthIndex; lanes: Record<Lane, YearEntry[]> }
 /** A standing arrangement, with its occurrences by the month in which they begin. */
-export type Series = { row: Row; months: Map<MonthIndex, Work[]> }
+export type Series = { row: ProgressRow; months: Map<MonthIndex, Work[]> }
 export type YearLayout = {
   months: MonthRow[]
   /** Those that hold an entry. Most plans never name a third of a month. */
   lanes: Lane[]
   recurring: Series[]
-  undated: Entry[]
+  undated: YearEntry[]
 }
 
 /** Work that covers only part of a month goes in the third in which it begins. */
@@ -26,7 +26,7 @@ function laneOf(month: MonthIndex, from: number, to: number): Lane {
 }
 
 /** Has a row for each month of `period`, and for any other month with an entry. */
-export function layOutYear(entries: readonly Entry[], period: DateSpan): YearLayout {
+export function layOutYear(entries: readonly YearEntry[], period: DateSpan): YearLayout {
   const rows = new Map<MonthIndex, MonthRow>()
   const rowOf = (month: MonthIndex): MonthRow => {
     const row = rows.get(month) ?? { month, lanes: { early: [], mid: [], late: [], whole: [] } }
@@ -36,7 +36,7 @@ export function layOutYear(entries: readonly Entry[], period: DateSpan): YearLay
   for (let { month } = parseDate(period.first); month <= parseDate(period.last).month; month++) rowOf(month)
 
   const recurring = new Map<string, Series>()
-  const undated: Entry[] = []
+  const undated: YearEntry[] = []
   for (const entry of entries) {
     const { span, row, work } = entry
     if (span === null) {

@@ -1,8 +1,8 @@
 import { canTick } from '../progress/doneAsPlanned.ts'
-import type { Row } from '../progress/rows.ts'
+import type { ProgressRow } from '../progress/rows.ts'
 
 /** What "select all" takes: no work of a later month, and none that somebody reported as not done. */
-export const isReadyToTick = (row: Row, today: string): boolean =>
+export const isReadyToTick = (row: ProgressRow, today: string): boolean =>
   canTick(row, today) &&
   !row.hidden &&
   row.origin !== 'removed' &&

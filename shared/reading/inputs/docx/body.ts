@@ -6,23 +6,23 @@ import { CELL_COLUMNS } from '#shared/plan/blocks/block.ts'
 import { UnreadableFile } from '../decode.ts'
 import { MAX_PARAGRAPHS } from '../importLimit.ts'
 import {
-  type Body,
+  type WordBodyTree,
   type BodyBlock,
   type BodyTable,
-  type Change,
-  isDeleted,
+  type TrackedChange,
+  isTrackedDeletion,
   join,
-  type Paragraph,
-  type Piece,
+  type WordParagraph,
+  type ParagraphPiece,
 } from './bodyTree.ts'
 import { readIndent } from './indent.ts'
 import { parseJustification } from './justification.ts'
 import { RunLooks } from './looks.ts'
-import { readGrid, readSection, widthOf } from './pageLayout.ts'
+import { readGridElement, readSection, widthAttribute } from './pageLayout.ts'
 import type { Pictures } from './pictures.ts'
 import { characterOf, COMMENT_EDGES, OBJECTS } from './runContent.ts'
 import type { Styles } from './styles.ts'
-import { type Element, visitXml } from './xml.ts'
+import { type WordElement, visitXml } from './xml.ts'
 
 export type BodyOptions = { styles?: Styles; links?: ReadonlyMap<string, string>; pictures?: Pictures }
 
@@ -36,24 +36,24 @@ const TRACKED = new Set(['ins', 'del', 'moveTo', 'moveFrom', 'cellIns', 'cellDel
 type Frame = {
   blocks: BodyBlock[]
   table?: BodyTable
-  open?: Paragraph
-  joined?: Paragraph
+  open?: WordParagraph
+  joined?: WordParagraph
   isBoxed: boolean
 }
 /** `changes` are those around the element's content. `found` is how many pieces there were before it. */
-type Open = { name: string; changes: readonly Change[]; found: number; isRemoved: boolean }
+type Open = { name: string; changes: readonly TrackedChange[]; found: number; isRemoved: boolean }
 
 const countOf = (value = ''): number => Math.min(Math.max(0, Math.trunc(Number(value)) || 0), CELL_COLUMNS)
 
 class BodyReader {
-  readonly body: Body = { blocks: [], paragraphs: [], sections: [], isTracked: false }
+  readonly body: WordBodyTree = { blocks: [], paragraphs: [], sections: [], isTracked: false }
   private readonly looks: RunLooks
   private readonly pictures: Pictures | undefined
   private readonly path: Open[] = []
   private readonly outer: Frame[] = []
   private frame: Frame = { blocks: this.body.blocks, isBoxed: false }
   /** What is between two paragraphs belongs to the second. */
-  private waiting: Piece[] = []
+  private waiting: ParagraphPiece[] = []
   private found = 0
   private skipped = 0
   private object: { text: string } | null = null
@@ -63,7 +63,7 @@ class BodyReader {
     this.pictures = pictures
   }
 
-  private add(piece: Piece): void {
+  private add(piece: ParagraphPiece): void {
     const pieces = this.frame.open?.pieces ?? this.waiting
     pieces.push(piece)
     if (++this.found > MAX_PIECES) throw new UnreadableFile('too-long')
@@ -73,11 +73,11 @@ class BodyReader {
     const { looks } = this
     const changes = this.path.at(-1)?.changes ?? []
     const piece = { kind: 'text' as const, text, looks: looks.now(), ...looks.display(), changes }
-    if (this.frame.open) this.frame.open.hasText ||= !isDeleted(piece)
+    if (this.frame.open) this.frame.open.hasText ||= !isTrackedDeletion(piece)
     this.add(piece)
   }
 
-  private append(paragraph: Paragraph, isKept: boolean): void {
+  private append(paragraph: WordParagraph, isKept: boolean): void {
     if (this.body.paragraphs.push(paragraph) > MAX_WORD_PARAGRAPHS) throw new UnreadableFile('too-long')
     if (isKept) this.frame.blocks.push(paragraph)
   }
@@ -105,7 +105,7 @@ class BodyReader {
     if (depth < 4) owner.changes = [...owner.changes, change]
   }
 
-  private readProperty({ name, attributes }: Element, parent: string | undefined): void {
+  private readProperty({ name, attributes }: WordElement, parent: string | undefined): void {
     const value = attributes['val']
     const { open } = this.frame
     const isInCell = parent === 'tcPr' || parent === 'tc'
@@ -120,14 +120,14 @@ class BodyReader {
       else if (name === 'numId' && value !== undefined) open.number.list = value
     } else if (cell) {
       if (name === 'gridSpan') cell.columns = countOf(value) || 1
-      else if (name === 'tcW' && attributes['type'] !== 'auto') cell.width = widthOf(attributes)
+      else if (name === 'tcW' && attributes['type'] !== 'auto') cell.width = widthAttribute(attributes)
       else if (name === 'vMerge') cell.isBelow = value !== 'restart'
       else if (name === 'cellMerge') cell.isBelow = attributes['vMerge'] === 'cont'
       else if (name === 'hMerge') cell.isBehind = value !== 'restart'
     } else if (row && name === 'gridBefore') row.before = countOf(value)
   }
 
-  private readContent(element: Element, parent: string | undefined): void {
+  private readContent(element: WordElement, parent: string | undefined): void {
     const { name, attributes } = element
     const { frame } = this
     const character = parent === 'r' || name === 'symEx' ? characterOf(element) : undefined
@@ -162,7 +162,7 @@ class BodyReader {
     } else this.readProperty(element, parent)
   }
 
-  open(element: Element): void {
+  open(element: WordElement): void {
     const { name, attributes } = element
     const parent = this.path.at(-1)
     const omitted = OBJECTS.get(name)
@@ -183,7 +183,7 @@ class BodyReader {
     this.looks.open(element)
     this.pictures?.open(element)
     if (TRACKED.has(name)) this.track(name, attributes['author'])
-    if (this.frame.table) readGrid(this.frame.table, element)
+    if (this.frame.table) readGridElement(this.frame.table, element)
     if (this.outer.length === 0) readSection(this.body, element, parent?.name)
     this.readContent(element, parent?.name)
   }
@@ -235,7 +235,7 @@ class BodyReader {
 }
 
 /** Throws UnreadableFile. */
-export function readBody(xml: string, options: BodyOptions = {}): Body {
+export function readBody(xml: string, options: BodyOptions = {}): WordBodyTree {
   const reader = new BodyReader(options)
   visitXml(xml, {
     open: (element) => reader.open(element),

@@ -6,7 +6,7 @@ import type { OmissionKind } from '../omissions.ts'
 import type { NumberOf } from './styles.ts'
 
 /** A tracked change. A move is a deletion in one place and an insertion in another. */
-export type Change = { author: string; deletes: boolean; isMove: boolean }
+export type TrackedChange = { author: string; deletes: boolean; isMove: boolean }
 
 export type TextPiece = {
   kind: 'text'
@@ -17,11 +17,11 @@ export type TextPiece = {
   omitted: OmissionKind | null
   /** The name of the field whose result this is, such as PAGE; '' for typed text. */
   field: string
-  changes: readonly Change[]
+  changes: readonly TrackedChange[]
 }
 
 /** A picture's `image` is null if it cannot be read, and always where no pictures are loaded. */
-export type Piece =
+export type ParagraphPiece =
   | TextPiece
   | { kind: 'pageBreak'; isColumn: boolean }
   | { kind: 'picture'; image: ImageAttrs | null }
@@ -29,7 +29,7 @@ export type Piece =
   /** Something that no reader here takes as text, such as an equation. */
   | { kind: 'object'; omitted: OmissionKind; text: string }
 
-export type Paragraph = {
+export type WordParagraph = {
   kind: 'paragraph'
   style: string | null
   /** Its own list and level; list '0' switches off the style's number. */
@@ -37,7 +37,7 @@ export type Paragraph = {
   align: Align | null
   indent?: number
   startsPage?: boolean
-  pieces: Piece[]
+  pieces: ParagraphPiece[]
   /** The content of the text boxes that are anchored here. */
   boxes: BodyBlock[]
   isBoxed: boolean
@@ -57,27 +57,27 @@ export type BodyCell = {
 export type BodyRow = { before: number; cells: BodyCell[] }
 /** `grid` has the columns' widths. Unless `isFixed`, Word adapts them to the content. */
 export type BodyTable = { kind: 'table'; rows: BodyRow[]; grid: number[]; isFixed: boolean }
-export type BodyBlock = Paragraph | BodyTable
+export type BodyBlock = WordParagraph | BodyTable
 
 /** `end` counts the body's blocks up to the end of the section. */
 export type WordSection = { end: number; isLandscape: boolean; isContinuous: boolean }
 
-export type Body = {
+export type WordBodyTree = {
   sections: WordSection[]
   /** With all tracked changes accepted, except that deleted text stays, as pieces that say so. */
   blocks: BodyBlock[]
   /** In document order, also those that a tracked change removes. */
-  paragraphs: Paragraph[]
+  paragraphs: WordParagraph[]
   isTracked: boolean
 }
 
-export const isDeleted = ({ changes }: TextPiece): boolean => changes.some(({ deletes }) => deletes)
+export const isTrackedDeletion = ({ changes }: TextPiece): boolean => changes.some(({ deletes }) => deletes)
 
-export const textPieces = ({ pieces }: Paragraph): TextPiece[] =>
+export const textPieces = ({ pieces }: WordParagraph): TextPiece[] =>
   pieces.filter((piece) => piece.kind === 'text')
 
 /** Appends to `first`, whose paragraph mark is deleted. Its format stays, unless all its text is deleted too. */
-export function join(first: Paragraph, second: Paragraph): Paragraph {
+export function join(first: WordParagraph, second: WordParagraph): WordParagraph {
   const { pieces, boxes, hasText } = first
   for (const piece of second.pieces) pieces.push(piece)
   for (const box of second.boxes) boxes.push(box)

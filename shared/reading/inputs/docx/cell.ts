@@ -3,7 +3,7 @@ import type { Layout } from '#shared/plan/blocks/layout.ts'
 import type { Mark } from '#shared/plan/blocks/marks.ts'
 
 /** A table's cell; `rows` and `columns` are what a merged one covers, 1 when left out. */
-export type Cell = {
+export type ImportedCell = {
   words: string
   marks?: readonly Mark[]
   rows?: number
@@ -13,7 +13,7 @@ export type Cell = {
   tableShares?: readonly number[] | undefined
 } & Layout
 
-export function withShares<Row extends Cell[]>(
+export function withShares<Row extends ImportedCell[]>(
   rows: Row[],
   tableShares: readonly number[] | undefined,
 ): Row[] {

@@ -17,19 +17,19 @@ import { type LineMarks, marksByLine } from '../marked.ts'
 import type { Omission, Omissions } from '../omissions.ts'
 import type { LineImages } from '../placeImages.ts'
 import {
-  type Body,
+  type WordBodyTree,
   type BodyBlock,
   type BodyCell,
   type BodyTable,
-  isDeleted,
-  type Paragraph,
+  isTrackedDeletion,
+  type WordParagraph,
   textPieces,
 } from './bodyTree.ts'
-import { type Cell, withShares } from './cell.ts'
+import { type ImportedCell, withShares } from './cell.ts'
 import { addMarks } from './looks.ts'
 import { mergedRows, type RawCell } from './mergedCells.ts'
 import { type DrawnNumber, listOf, type Numbering } from './numbering.ts'
-import { sectionsOf, tableShares } from './pageLayout.ts'
+import { wordSectionsOf, wordTableShares } from './pageLayout.ts'
 import type { Styles } from './styles.ts'
 
 /**
@@ -38,7 +38,7 @@ import type { Styles } from './styles.ts'
  */
 export type DocumentText = {
   text: string
-  tables: Cell[][][]
+  tables: ImportedCell[][][]
   marked: MarkedHeadings
   marks?: LineMarks
   aligns?: LineAligns
@@ -64,7 +64,7 @@ function spaced({ text, isBullet }: DrawnNumber): string {
   return text === '' || /[、）)】\]]$/u.test(text) ? text : `${text} `
 }
 
-function reportOmissions({ paragraphs }: Body, omissions: Omissions): void {
+function reportOmissions({ paragraphs }: WordBodyTree, omissions: Omissions): void {
   for (const { pieces } of paragraphs) {
     for (const piece of pieces) {
       if (piece.kind === 'object') omissions.add(piece.omitted, piece.text)
@@ -79,14 +79,14 @@ function reportOmissions({ paragraphs }: Body, omissions: Omissions): void {
 }
 
 /** `breaks` are the offsets at which a new page starts. */
-function wordsOf({ pieces }: Paragraph): MarkedText & { breaks: Set<number> } {
+function wordsOf({ pieces }: WordParagraph): MarkedText & { breaks: Set<number> } {
   const breaks = new Set<number>()
   const marks: Mark[] = []
   let words = ''
   for (const piece of pieces) {
     if (piece.kind === 'pageBreak') words += '\n'
     if (piece.kind === 'pageBreak' && !piece.isColumn) breaks.add(words.length)
-    if (piece.kind !== 'text' || piece.omitted !== null || isDeleted(piece)) continue
+    if (piece.kind !== 'text' || piece.omitted !== null || isTrackedDeletion(piece)) continue
     const from = words.length
     words += piece.text.replaceAll(TABLE, '')
     if (!/^[\t\n]$/u.test(piece.text)) addMarks(marks, piece.looks, from, words.length)
@@ -105,7 +105,7 @@ const isForm = (rows: readonly { cells: readonly RawCell[] }[]): boolean =>
 /** Turns a body into the lines and tables of an import. */
 class LineWriter {
   readonly lines: Line[] = []
-  readonly tables: Cell[][][] = []
+  readonly tables: ImportedCell[][][] = []
   readonly marked = new Map<number, HeadingLevel>()
   readonly images = new Map<number, ImageAttrs[]>()
   orientation: Orientation = 'portrait'
@@ -149,12 +149,14 @@ class LineWriter {
     else if (added.length > 0) this.images.set(line, [...(this.images.get(line) ?? []), ...added])
   }
 
-  private writeParagraph(paragraph: Paragraph, cell?: CellContent): void {
+  private writeParagraph(paragraph: WordParagraph, cell?: CellContent): void {
     const { styles } = this
     const { style, align, indent } = paragraph
     const { words, marks, breaks } = wordsOf(paragraph)
     if (paragraph.startsPage && !cell) this.startsPage = true
-    const omitted = textPieces(paragraph).findLast((piece) => piece.omitted && !isDeleted(piece))?.omitted
+    const omitted = textPieces(paragraph).findLast(
+      (piece) => piece.omitted && !isTrackedDeletion(piece),
+    )?.omitted
     const isEmpty = words.trim() === ''
     // A cell may hold nothing but its number, and Word still counts a struck paragraph.
     const isCounted = !isEmpty || cell?.lines.length === 0 || omitted === 'struck'
@@ -196,7 +198,7 @@ class LineWriter {
     if (outer === undefined && (!isOneColumn || isForm(rows))) {
       const first = table.rows[0]?.cells[0]?.blocks[0]
       this.startsPage ||= first?.kind === 'paragraph' && first.startsPage === true
-      this.tables.push(withShares(mergedRows(rows), tableShares(table)))
+      this.tables.push(withShares(mergedRows(rows), wordTableShares(table)))
       return this.addLine({ words: TABLE, marks: [] })
     }
     // A table within a cell, or any other of a single column, is a way to set words out.
@@ -212,14 +214,14 @@ class LineWriter {
 
 /** The text that an import takes from a body. The rest is added to `omissions`. */
 export function documentText(
-  body: Body,
+  body: WordBodyTree,
   styles: Styles,
   numbering: Numbering,
   omissions: Omissions,
 ): DocumentText {
   reportOmissions(body, omissions)
   const writer = new LineWriter(styles, numbering)
-  for (const { blocks, orientation, startsPage } of sectionsOf(body)) {
+  for (const { blocks, orientation, startsPage } of wordSectionsOf(body)) {
     writer.orientation = orientation
     writer.startsPage ||= startsPage
     writer.write(blocks)

@@ -2,7 +2,7 @@ import { isRedHex, type MarkType, type Mark } from '#shared/plan/blocks/marks.ts
 import { mayLink } from '#shared/text/mayLink.ts'
 import type { TextPiece } from './bodyTree.ts'
 import type { Styles } from './styles.ts'
-import type { Element } from './xml.ts'
+import type { WordElement } from './xml.ts'
 import { visitXml } from './xml.ts'
 
 /** How runs of a document look: what is in a run's own properties, and the link that it is in. */
@@ -58,7 +58,7 @@ export class RunLooks {
     this.styles = styles
   }
 
-  open({ name, attributes }: Element): void {
+  open({ name, attributes }: WordElement): void {
     const value = attributes['val'] ?? ''
     const run = this.runs.at(-1)
     // What a paragraph's own properties say is said of its mark, not of its words.

@@ -2,7 +2,7 @@ import { CELL_COLUMNS, CELL_ROWS } from '#shared/plan/blocks/block.ts'
 import type { ImageAttrs } from '#shared/plan/blocks/image.ts'
 import { type Layout, layoutFields } from '#shared/plan/blocks/layout.ts'
 import { joinMarkedText, type MarkedText } from '#shared/plan/blocks/marks.ts'
-import type { Cell } from './cell.ts'
+import type { ImportedCell } from './cell.ts'
 
 /** A cell as a row of the document has it: how many columns it covers, and whether it goes on from the cell above or before it. */
 export type RawCell = {
@@ -20,7 +20,7 @@ const EMPTY: MarkedText = { words: '', marks: [] }
 
 export const emptyCell = (): RawCell => ({ words: EMPTY, columns: 1, isBelow: false, isBehind: false })
 
-type Open = Cell & { rows: number; columns: number }
+type Open = ImportedCell & { rows: number; columns: number }
 
 /** Adds the words of a merged cell's part, which nothing shows, to its first cell. */
 function addTo(open: Open, words: MarkedText, images?: ImageAttrs[]): void {
@@ -29,8 +29,8 @@ function addTo(open: Open, words: MarkedText, images?: ImageAttrs[]): void {
 }
 
 /** The rows of a table, each merged cell once and where it begins. A row that holds only what is merged from above is none. */
-export function mergedRows(rows: readonly RawRow[]): Cell[][] {
-  const found: Cell[][] = []
+export function mergedRows(rows: readonly RawRow[]): ImportedCell[][] {
+  const found: ImportedCell[][] = []
   // By their first column, the cells that may go on below.
   let above = new Map<number, Open>()
   for (const { before, cells } of rows) {

@@ -2,24 +2,24 @@
 import { CELL_COLUMNS } from '#shared/plan/blocks/block.ts'
 import { toShares } from '#shared/plan/blocks/columns.ts'
 import type { Orientation } from '#shared/plan/blocks/layout.ts'
-import type { Body, BodyBlock, BodyTable } from './bodyTree.ts'
-import type { Element } from './xml.ts'
+import type { WordBodyTree, BodyBlock, BodyTable } from './bodyTree.ts'
+import type { WordElement } from './xml.ts'
 
 /** Only the proportions count, so the unit does not. 0 if there is no usable width. */
-export function widthOf({ w = '' }: Element['attributes']): number {
+export function widthAttribute({ w = '' }: WordElement['attributes']): number {
   const width = Number.parseFloat(w)
   return width > 0 && width < 1e6 ? width : 0
 }
 
-export function readGrid(table: BodyTable, { name, attributes }: Element): void {
-  if (name === 'gridCol' && table.grid.length < CELL_COLUMNS) table.grid.push(widthOf(attributes))
+export function readGridElement(table: BodyTable, { name, attributes }: WordElement): void {
+  if (name === 'gridCol' && table.grid.length < CELL_COLUMNS) table.grid.push(widthAttribute(attributes))
   else if (name === 'tblLayout') table.isFixed = attributes['type'] === 'fixed'
 }
 
 /** A section's properties are in its last paragraph, which is still open, or at the end of the body. */
 export function readSection(
-  { blocks, sections }: Body,
-  { name, attributes }: Element,
+  { blocks, sections }: WordBodyTree,
+  { name, attributes }: WordElement,
   parent?: string,
 ): void {
   const section = parent === 'sectPr' ? sections.at(-1) : undefined
@@ -37,10 +37,10 @@ export function readSection(
 }
 
 /** The body's blocks by section. `startsPage` is false for one that continues the page before it. */
-export function sectionsOf({
+export function wordSectionsOf({
   blocks,
   sections,
-}: Body): { blocks: BodyBlock[]; orientation: Orientation; startsPage: boolean }[] {
+}: WordBodyTree): { blocks: BodyBlock[]; orientation: Orientation; startsPage: boolean }[] {
   const all =
     sections.at(-1)?.end === Infinity
       ? sections
@@ -56,7 +56,7 @@ export function sectionsOf({
 }
 
 /** The widths that somebody chose. Equal ones in a table that adapts to its content are only Word's default. */
-export function tableShares({ rows, grid, isFixed }: BodyTable): number[] | undefined {
+export function wordTableShares({ rows, grid, isFixed }: BodyTable): number[] | undefined {
   const counts = rows.map(({ before, cells }) =>
     cells.reduce((count, { columns }) => count + columns, before),
   )

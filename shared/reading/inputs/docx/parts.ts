@@ -3,7 +3,7 @@ import { MAX_FILE_BYTES } from '#shared/plan/files/file.ts'
 import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
 import { type DecodeAs, UnreadableFile } from '../decode.ts'
 import { MAX_BYTES_WITH_IMAGES } from '../importLimit.ts'
-import { BadXml, type Element, visitXml } from './xml.ts'
+import { BadXml, type WordElement, visitXml } from './xml.ts'
 
 /** More entries than any Office file has. */
 const MAX_ENTRIES = 2_000
@@ -128,7 +128,7 @@ export class OfficePackage {
   }
 
   /** Visits a part's elements, if the part exists. */
-  forEachElement(path: string, open: (element: Element) => void): void {
+  forEachElement(path: string, open: (element: WordElement) => void): void {
     const xml = this.xml(path)
     if (xml !== null) visitXml(xml, { open, close: () => undefined, text: () => undefined })
   }
@@ -195,6 +195,6 @@ export class OfficePackage {
 }
 
 /** Whether a file is over the import's limits, judged without unpacking it. */
-export const isTooLarge = (bytes: Uint8Array): boolean =>
+export const exceedsImportLimit = (bytes: Uint8Array): boolean =>
   bytes.length > MAX_IMPORT_BYTES &&
   (bytes.length > MAX_BYTES_WITH_IMAGES || sizeWithoutImages(bytes) > MAX_IMPORT_BYTES)

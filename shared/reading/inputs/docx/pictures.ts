@@ -1,10 +1,10 @@
-import { ORIENTATIONS, swapsSides, UPRIGHT } from '#shared/plan/files/exif.ts'
+import { EXIF_ORIENTATIONS, swapsSides, UPRIGHT } from '#shared/plan/files/exif.ts'
 import { type FileContent, FileError, type FileHash, isImageType } from '#shared/plan/files/file.ts'
 import { parseImage } from '#shared/plan/files/imageFormats.ts'
 import { type PreparedFile, prepareFile } from '#shared/plan/files/prepareFile.ts'
 import { imageAttrs, type ImageAttrs } from '#shared/plan/blocks/image.ts'
 import type { Omissions } from '../omissions.ts'
-import type { Element } from './xml.ts'
+import type { WordElement } from './xml.ts'
 
 const EMU_PER_PIXEL = 9525
 const ANGLE_UNITS_PER_DEGREE = 60_000
@@ -16,10 +16,10 @@ type Picture = { relationship: string; orientation: number; sides: number[] }
 const isOn = (value: string | undefined): boolean => value === '1' || value === 'true'
 
 /** Upright unless the rotation is a multiple of 90 degrees. */
-function orientationOf({ rot = '0', flipH, flipV }: Element['attributes']): number {
+function orientationOf({ rot = '0', flipH, flipV }: WordElement['attributes']): number {
   const flip = isOn(flipH) !== isOn(flipV)
   const rotation = (Math.round(Number(rot) / ANGLE_UNITS_PER_DEGREE) + (isOn(flipV) ? 540 : 360)) % 360
-  return ORIENTATIONS.findIndex((one) => one.flip === flip && one.rotation === rotation) + 1 || UPRIGHT
+  return EXIF_ORIENTATIONS.findIndex((one) => one.flip === flip && one.rotation === rotation) + 1 || UPRIGHT
 }
 
 function prepareImage(bytes: Uint8Array | undefined, orientation: number): PreparedFile | null {
@@ -49,7 +49,7 @@ export class Pictures {
     this.omissions = omissions
   }
 
-  open({ name, attributes }: Element): void {
+  open({ name, attributes }: WordElement): void {
     const { picture } = this
     if (name === 'docPr') this.alt = attributes['descr'] ?? ''
     else if (name === 'shape') {

@@ -1,5 +1,5 @@
 import type { OmissionKind } from '../omissions.ts'
-import type { Element } from './xml.ts'
+import type { WordElement } from './xml.ts'
 
 /** The characters of Word's symbol fonts that plans use, by font and code. */
 const FONTS = new Map<string, Readonly<Record<number, string>>>([
@@ -75,7 +75,7 @@ function extendedSymbol(hex = ''): string | undefined {
 }
 
 /** The character that an element of a run stands for: null for an unknown symbol, undefined if it is none. */
-export function characterOf({ name, attributes }: Element): string | null | undefined {
+export function characterOf({ name, attributes }: WordElement): string | null | undefined {
   if (name === 'sym') return symbolOf(attributes['font'], attributes['char'])
   return name === 'symEx' ? extendedSymbol(attributes['char']) : CHARACTERS.get(name)
 }

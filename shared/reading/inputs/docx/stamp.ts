@@ -2,13 +2,13 @@ import type { OfficePackage } from './parts.ts'
 import { BadXml, visitXml } from './xml.ts'
 
 /** Identifies the plan and version that a Word file was exported from (docs/develop/formats.md). */
-export type Stamp = { format: string; tag: string; version: string; data: string }
+export type WordStamp = { format: string; tag: string; version: string; data: string }
 
 export const STAMP_NAMESPACE = 'urn:gongni:stamp'
 /** Followed by the chunk's index. */
 export const STAMP_PROPERTY = 'Gongni'
 
-export const encodeStamp = ({ format, tag, version, data }: Stamp): string =>
+export const encodeStamp = ({ format, tag, version, data }: WordStamp): string =>
   [format, tag, version, data].join('.')
 
 /** The text inside a part's elements, by the element's `name` attribute or else its own name. */
@@ -28,7 +28,7 @@ export function readValues(xml: string | null): Map<string, string> {
 }
 
 /** Every copy of the stamp that the word processor kept. Word renumbers custom XML parts. */
-export function readStamps(parts: OfficePackage): Stamp[] {
+export function readStamps(parts: OfficePackage): WordStamp[] {
   const valuesOf = (path: string, marker: string): Map<string, string> => {
     try {
       const xml = parts.xml(path)

@@ -2,10 +2,10 @@ import { SaxesParser } from 'saxes'
 import { UnreadableFile } from '../decode.ts'
 
 /** An element of WordprocessingML: its name without prefix, and its attributes without theirs. */
-export type Element = { name: string; attributes: Record<string, string> }
+export type WordElement = { name: string; attributes: Record<string, string> }
 
 export type Visitor = {
-  open: (element: Element) => void
+  open: (element: WordElement) => void
   close: (name: string) => void
   text: (words: string) => void
 }

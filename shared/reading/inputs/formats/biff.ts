@@ -1,5 +1,5 @@
 /** The records of an Excel 97–2003 workbook (BIFF8). Structures are named as in [MS-XLS]. */
-import { viewOf } from '#shared/plan/files/bytes.ts'
+import { dataViewOf } from '#shared/plan/files/bytes.ts'
 
 const CONTINUE = 0x3c
 const [BOF, EOF] = [0x8_09, 0x0a]
@@ -34,7 +34,7 @@ export class BiffRecord {
     if (this.left === 0) this.nextPart()
     if (length > this.left) throw new RangeError('past the end of a record')
     this.at += length
-    return viewOf((this.parts[this.part] ?? new Uint8Array()).subarray(this.at - length, this.at))
+    return dataViewOf((this.parts[this.part] ?? new Uint8Array()).subarray(this.at - length, this.at))
   }
 
   u8 = (): number => this.take(1).getUint8(0)
@@ -74,7 +74,7 @@ export class BiffRecord {
 
 /** The records of the workbook's globals and of each sheet, without embedded charts. Throws RangeError if cut short. */
 export function substreamsOf(stream: Uint8Array): BiffRecord[][] {
-  const view = viewOf(stream)
+  const view = dataViewOf(stream)
   const substreams: BiffRecord[][] = []
   let depth = 0
   // Padding may follow the last substream.

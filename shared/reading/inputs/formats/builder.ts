@@ -4,7 +4,7 @@ import { type Mark, type MarkedText, splitMarkedLines, trimMarkedText } from '#s
 import { TABLE } from '../../reader/text.ts'
 import { alignsByLine } from '../alignBlocks.ts'
 import { UnreadableFile } from '../decode.ts'
-import { type Cell, withShares } from '../docx/cell.ts'
+import { type ImportedCell, withShares } from '../docx/cell.ts'
 import { type DocumentText, withTitle } from '../docx/document.ts'
 import { emptyCell, mergedRows, type RawCell } from '../docx/mergedCells.ts'
 import { MAX_PARAGRAPHS } from '../importLimit.ts'
@@ -13,37 +13,37 @@ import { Omissions } from '../omissions.ts'
 import { tableLength } from './tableEnd.ts'
 
 /** Every cell becomes a block of the editor. */
-export const MAX_CELLS = 50_000
+export const MAX_IMPORTED_CELLS = 50_000
 
 /** A position in a grid. A merged cell is the same object in every position that it covers. */
-export type GridCell = { text: string; marks?: readonly Mark[] }
-export type Grid = readonly (readonly (GridCell | undefined)[] | undefined)[]
+export type ImportGridCell = { text: string; marks?: readonly Mark[] }
+export type ImportGrid = readonly (readonly (ImportGridCell | undefined)[] | undefined)[]
 
-export const gridOf = (rows: readonly (readonly string[])[]): Grid =>
+export const gridOf = (rows: readonly (readonly string[])[]): ImportGrid =>
   rows.map((row) => row.map((text) => ({ text })))
 
-const textOf = (cell: GridCell | undefined): string =>
+const textOf = (cell: ImportGridCell | undefined): string =>
   cell?.text.replace(/\r\n?/gu, '\n').replaceAll(TABLE, '').trim() ?? ''
-const wordsOf = (cell: GridCell | undefined): MarkedText =>
+const wordsOf = (cell: ImportGridCell | undefined): MarkedText =>
   cell?.marks?.length
     ? trimMarkedText({ words: cell.text, marks: cell.marks })
     : { words: textOf(cell), marks: [] }
-const filled = (row: Grid[number] = []): string[] =>
+const filled = (row: ImportGrid[number] = []): string[] =>
   [...new Set(row)].map(textOf).filter((text) => text !== '')
 
 /** Separates a title, which is alone in the first row with any text, from the rows below it. */
-export function splitTitle(grid: Grid): { title: string; rest: Grid } {
+export function splitTitle(grid: ImportGrid): { title: string; rest: ImportGrid } {
   const rows = grid.filter((row) => filled(row).length > 0)
   const [title = '', ...others] = filled(rows[0])
   return others.length === 0 ? { title, rest: rows.slice(1) } : { title: '', rest: rows }
 }
 
 /** The cells of the columns that hold any text. */
-export function cellsOf(rows: Grid, shares?: readonly number[]): Cell[][] {
+export function usedGridCells(rows: ImportGrid, shares?: readonly number[]): ImportedCell[][] {
   const used = new Set(
     rows.flatMap((row = []) => row.flatMap((cell, at) => (textOf(cell) === '' ? [] : [at]))),
   )
-  if (used.size > CELL_COLUMNS || used.size * rows.length > MAX_CELLS)
+  if (used.size > CELL_COLUMNS || used.size * rows.length > MAX_IMPORTED_CELLS)
     throw new UnreadableFile('too-many-cells')
   const columns = [...used].sort((a, b) => a - b)
   const merged = mergedRows(
@@ -66,7 +66,7 @@ export function cellsOf(rows: Grid, shares?: readonly number[]): Cell[][] {
 export class DocumentBuilder {
   readonly omissions = new Omissions()
   private readonly lines: (MarkedText & Layout)[] = []
-  private readonly tables: Cell[][][] = []
+  private readonly tables: ImportedCell[][][] = []
   private readonly headings = new Map<number, HeadingLevel>()
   private cells = 0
   /** The next line starts a page. */
@@ -89,19 +89,19 @@ export class DocumentBuilder {
     if (this.lines.length > MAX_PARAGRAPHS) throw new UnreadableFile('too-long')
   }
 
-  addTable(grid: Grid, shares?: readonly number[]): void {
-    const table = cellsOf(
+  addTable(grid: ImportGrid, shares?: readonly number[]): void {
+    const table = usedGridCells(
       grid.filter((row) => filled(row).length > 0),
       shares,
     )
     this.cells += table.flat().length
-    if (this.cells > MAX_CELLS) throw new UnreadableFile('too-many-cells')
+    if (this.cells > MAX_IMPORTED_CELLS) throw new UnreadableFile('too-many-cells')
     this.tables.push(table)
     this.addLine({ words: TABLE, marks: [] })
   }
 
   /** Drops empty rows and columns. Single cells above and below the table, such as a title, become lines. */
-  addGrid(grid: Grid, shares?: readonly number[]): void {
+  addGrid(grid: ImportGrid, shares?: readonly number[]): void {
     const rows = grid.filter((row) => filled(row).length > 0)
     const start = rows.findIndex((row) => filled(row).length > 1)
     const left = rows[start]?.findIndex((cell) => textOf(cell) !== '') ?? 0

@@ -2,11 +2,11 @@
 import { type MarkedText, trimMarkedText } from '#shared/plan/blocks/marks.ts'
 import { isTitle, joinCellLines, MAX_TABLE_LINES, sectionKind } from '../../reader/lines.ts'
 import { isDate } from '../../reader/entries.ts'
-import { columnOf, isColumnName } from '../../reader/values.ts'
+import { columnRoleOf, isColumnName } from '../../reader/values.ts'
 import { splitLines, TABLE } from '../../reader/text.ts'
 import type { TextRow } from './lineCells.ts'
 import { isAfterTable } from './tableEnd.ts'
-import type { Run } from './tabRows.ts'
+import type { TabRowRun } from './tabRows.ts'
 
 const MAX_COLUMNS = 12
 const NAME = /^[\p{L}#][\p{L}\p{Sc} ./()（）?%]{0,23}$/u
@@ -30,7 +30,7 @@ function datedStarts(texts: readonly string[], first: number): number[] {
   for (let at = first + 1; at < texts.length && at < (dates.at(-1) ?? 0) + first; at++)
     if (isDate(texts[at] ?? '')) dates.push(at)
   const widths = dates.slice(1).map((at, row) => at - (dates[row] ?? 0))
-  const named = texts.slice(0, first).findIndex((name) => columnOf(name) === 'month')
+  const named = texts.slice(0, first).findIndex((name) => columnRoleOf(name) === 'month')
   const column = named < 0 ? first - Math.max(...widths) : named
   const header = texts.slice(0, first - column)
   const fits =
@@ -56,7 +56,7 @@ function aligned(rows: readonly TextRow[], width: number): TextRow[] {
 }
 
 /** Null if no such table starts at this line. One that the reader joins by itself gives a run without rows. */
-export function cellRunAt(lines: readonly MarkedText[], from: number): Run | null {
+export function cellRunAt(lines: readonly MarkedText[], from: number): TabRowRun | null {
   if (!NAME.test(lines[from]?.words.trim() ?? '')) return null
   const head = lines.slice(from, from + 4 * MAX_COLUMNS).flatMap(({ words }) => words.trim() || [])
   const first = head.findIndex((text) => !NAME.test(text) || isDate(text))

@@ -3,7 +3,7 @@ import { dayAt, monthOf, weekdayOf, yearOf } from '#shared/plan/calendar/days.ts
 import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 
 /** A date gives its milliseconds since 1970. */
-export type CellValue = string | number | boolean | { getTime: () => number } | null
+export type WorkbookValue = string | number | boolean | { getTime: () => number } | null
 
 const [YEAR_1, YEAR_10000] = [-62_135_596_800_000, 253_402_300_800_000]
 
@@ -77,7 +77,7 @@ function currencyIn(format: string): { before: string; after: string } {
 }
 
 /** `isEnglish` is the language of the workbook, since Excel shows a date in that of its user. */
-export function cellText(value: CellValue, format = '', isEnglish = false): string {
+export function cellText(value: WorkbookValue, format = '', isEnglish = false): string {
   if (value === null) return ''
   if (typeof value === 'string' || typeof value === 'boolean') return String(value)
   if (typeof value !== 'number') return dateText(value.getTime(), format, isEnglish)

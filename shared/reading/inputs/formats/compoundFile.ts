@@ -2,7 +2,7 @@
 import AllocationTable from 'word-extractor/lib/ole-allocation-table.js'
 import OleCompoundDoc from 'word-extractor/lib/ole-compound-doc.js'
 import WordOleExtractor, { type Reader } from 'word-extractor/lib/word-ole-extractor.js'
-import { viewOf } from '#shared/plan/files/bytes.ts'
+import { dataViewOf } from '#shared/plan/files/bytes.ts'
 import { UnreadableFile } from '../decode.ts'
 
 const HEADER_BYTES = 512
@@ -20,7 +20,7 @@ AllocationTable.prototype.getSecIdChain = function (this: AllocationTable, first
 /** The library allocates by the header's sector sizes, and by its counts of allocation sectors. */
 function hasSoundHeader(bytes: Uint8Array): boolean {
   if (bytes.length < HEADER_BYTES) return false
-  const header = viewOf(bytes)
+  const header = dataViewOf(bytes)
   const [shift, miniShift] = [header.getUint16(30, true), header.getUint16(32, true)]
   const fits = (at: number): boolean => header.getUint32(at, true) * 2 ** shift <= bytes.length
   return (shift === 9 || shift === 12) && miniShift === 6 && fits(44) && fits(72)

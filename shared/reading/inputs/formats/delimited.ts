@@ -4,7 +4,7 @@ import { refusalOf, UnreadableFile } from '../decode.ts'
 import type { DocumentText } from '../docx/document.ts'
 import { isMarkdown } from '../markdown.ts'
 import { type FileText, textOfString } from '../textToBlocks.ts'
-import { DocumentBuilder, gridOf, MAX_CELLS } from './builder.ts'
+import { DocumentBuilder, gridOf, MAX_IMPORTED_CELLS } from './builder.ts'
 import { withTabTables } from './tabTables.ts'
 
 const DELIMITERS = ['\t', ',', ';', '，', '；', '|', '｜']
@@ -19,9 +19,9 @@ function parseRows(text: string, delimiter: string): string[][] {
       relax_column_count: true,
       relax_quotes: true,
       skip_empty_lines: true,
-      to: MAX_CELLS + 1,
+      to: MAX_IMPORTED_CELLS + 1,
     })
-    if (rows.length > MAX_CELLS) throw new UnreadableFile('too-many-cells')
+    if (rows.length > MAX_IMPORTED_CELLS) throw new UnreadableFile('too-many-cells')
     return rows
   } catch (cause) {
     throw cause instanceof CsvError ? new UnreadableFile('invalid-csv') : cause

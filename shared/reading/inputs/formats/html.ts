@@ -9,7 +9,7 @@ import {
   hasDescendant,
   type HtmlElement,
   type HtmlNode,
-  styleOf,
+  styleAttribute,
   TEXT_NODE,
   textContent,
 } from '../html/element.ts'
@@ -17,7 +17,7 @@ import { landscapePages } from '../html/pageLayout.ts'
 import { isHidden, isHiddenByAttribute } from '../html/visible.ts'
 import { type SpannedCell, walkHtml } from '../html/walk.ts'
 import type { OmissionKind, Omissions } from '../omissions.ts'
-import { DocumentBuilder, type Grid, type GridCell, MAX_CELLS } from './builder.ts'
+import { DocumentBuilder, type ImportGrid, type ImportGridCell, MAX_IMPORTED_CELLS } from './builder.ts'
 
 const MAX_DEPTH = 300
 /** Left out without being reported. */
@@ -51,7 +51,7 @@ function adapt(
 function omissionKind(element: HtmlElement): OmissionKind | null {
   const { tagName } = element
   if (isHiddenByAttribute(element)) return 'hidden'
-  if (/^(?:S|STRIKE|DEL)$/u.test(tagName) || styleOf(element).includes('line-through')) return 'struck'
+  if (/^(?:S|STRIKE|DEL)$/u.test(tagName) || styleAttribute(element).includes('line-through')) return 'struck'
   if (/^(?:IMG|SVG|OBJECT|EMBED|IFRAME|VIDEO)$/u.test(tagName)) return 'image'
   if (tagName === 'MATH') return 'equation'
   return isHidden(element) ? 'hidden' : null
@@ -72,8 +72,8 @@ function accept(element: HtmlElement, omissions: Omissions): boolean {
 
 const withoutLinks = (marks: readonly Mark[]): Mark[] => marks.filter(({ name }) => name !== 'link')
 
-function toGrid(rows: readonly SpannedCell[][]): Grid {
-  const grid = rows.map((): GridCell[] => [])
+function toGrid(rows: readonly SpannedCell[][]): ImportGrid {
+  const grid = rows.map((): ImportGridCell[] => [])
   let positions = 0
   for (const [index, row] of rows.entries()) {
     let column = 0
@@ -82,7 +82,7 @@ function toGrid(rows: readonly SpannedCell[][]): Grid {
       while (grid[index]?.[column] !== undefined) column += 1
       for (const covered of grid.slice(index, index + height)) {
         positions += width
-        if (positions > MAX_CELLS) throw new UnreadableFile('too-many-cells')
+        if (positions > MAX_IMPORTED_CELLS) throw new UnreadableFile('too-many-cells')
         for (let at = column; at < column + width; at++) covered[at] = cell
       }
     }
@@ -91,7 +91,7 @@ function toGrid(rows: readonly SpannedCell[][]): Grid {
 }
 
 /** The text, headings, lists, tables and layout of a page. Nothing in it is run or fetched. Throws UnreadableFile. */
-export function readHtml(html: string): DocumentText {
+export function documentOfWebPage(html: string): DocumentText {
   const builder = new DocumentBuilder()
   const { lines, tables } = walkHtml(adapt(parse(html), null, 0), {
     accept: (element) => accept(element, builder.omissions),

@@ -55,7 +55,7 @@ export function rowAt(
 }
 
 /** 一、⇥指导思想, •⇥办好食堂: a word processor copies a list with a tab after each marker. */
-export function isListLine(row: TextRow): boolean {
+export function isTabbedListLine(row: TextRow): boolean {
   const [marker = '', ...others] = filled(row)
   const isNumber = typedNumber(`${marker}字`)?.text === marker && !/\d$/u.test(marker)
   return (

@@ -1,11 +1,11 @@
 /** Picks the reader for an import. Kept apart from readFile.ts, so that the editor does not load these libraries. */
-import { hasText } from '#shared/plan/files/bytes.ts'
+import { hasAsciiAt } from '#shared/plan/files/bytes.ts'
 import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
 import { type Decoder, refusalOf, strictly } from '../decode.ts'
 import { decodeText } from '../decodeText.ts'
 import type { DocumentText } from '../docx/document.ts'
 import { hasStream, isOffice } from '../docx/docx.ts'
-import { hasPart, isTooLarge, OfficePackage } from '../docx/parts.ts'
+import { hasPart, exceedsImportLimit, OfficePackage } from '../docx/parts.ts'
 import { withoutExportMarks } from '../exportMarks.ts'
 import { JSON_HEADER } from '../planJson.ts'
 import { textOfFile } from '../readFile.ts'
@@ -13,7 +13,7 @@ import { type FileText, textOfString } from '../textToBlocks.ts'
 import { readStream } from './compoundFile.ts'
 import { readCsv, textWithTables } from './delimited.ts'
 import { readDoc } from './doc.ts'
-import { looksLikeHtml, readHtml } from './html.ts'
+import { looksLikeHtml, documentOfWebPage } from './html.ts'
 import { withTabTables } from './tabTables.ts'
 import { readXls } from './xls.ts'
 import { readXlsx, WORKBOOK } from './xlsx.ts'
@@ -24,14 +24,14 @@ const accept = (document: DocumentText): FileText => ({
 })
 
 function readText(text: string, name: string): FileText {
-  if (looksLikeHtml(text) || /\.html?$/iu.test(name)) return accept(readHtml(text))
+  if (looksLikeHtml(text) || /\.html?$/iu.test(name)) return accept(documentOfWebPage(text))
   if (/\.[ct]sv$/iu.test(name)) return accept(readCsv(text))
   return textWithTables(text)
 }
 
 async function readOffice(bytes: Uint8Array, TextDecoder: Decoder): Promise<FileText> {
   // Trying it as a .docx first would unpack a workbook twice.
-  if (hasText(bytes, 'PK') && !isTooLarge(bytes) && hasPart(bytes, WORKBOOK))
+  if (hasAsciiAt(bytes, 'PK') && !exceedsImportLimit(bytes) && hasPart(bytes, WORKBOOK))
     return accept(await readXlsx(new OfficePackage(bytes, strictly(TextDecoder))))
   const read = textOfFile(bytes, TextDecoder)
   if (read.ok) return { ...read, document: withTabTables(read.document) }
@@ -48,7 +48,7 @@ export async function readInput(bytes: Uint8Array, name: string, TextDecoder: De
     if (isOffice(bytes)) return await readOffice(bytes, TextDecoder)
     // Images can take a JSON export past the limit, which its reader applies to the rest.
     const isLargeExport =
-      bytes.length > MAX_IMPORT_BYTES && hasText(bytes, `{"format":"${JSON_HEADER.format}"`)
+      bytes.length > MAX_IMPORT_BYTES && hasAsciiAt(bytes, `{"format":"${JSON_HEADER.format}"`)
     const json = isLargeExport ? strictly(TextDecoder)('utf-8', bytes) : null
     if (json !== null) return textOfString(json)
     const decoded = await decodeText(bytes, TextDecoder)

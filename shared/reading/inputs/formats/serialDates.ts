@@ -1,8 +1,8 @@
 /** A date in a cell that lost its format shows as Excel's count of days, such as 46496. */
 import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { isDateCell } from '../../reader/entries.ts'
-import { columnOf } from '../../reader/values.ts'
-import type { Grid, GridCell } from './builder.ts'
+import { columnRoleOf } from '../../reader/values.ts'
+import type { ImportGrid, ImportGridCell } from './builder.ts'
 import { cellText } from './cellText.ts'
 
 /** From 2009 to 2050. */
@@ -18,8 +18,8 @@ const dateOf = (serial: string, isEnglish: boolean): string =>
 function holdsDates(texts: readonly string[], hasOtherDates: boolean): boolean {
   const first = texts.findIndex((text) => SERIAL.test(text) || isDateCell(text))
   const header = texts[first - 1] ?? ''
-  if (columnOf(header) === 'month') return true
-  if (columnOf(header) === 'amount' || /[元额額数數号號码碼]/u.test(header)) return false
+  if (columnRoleOf(header) === 'month') return true
+  if (columnRoleOf(header) === 'amount' || /[元额額数數号號码碼]/u.test(header)) return false
   const body = texts.slice(first)
   const days = body
     .filter((text) => SERIAL.test(text))
@@ -34,8 +34,8 @@ function holdsDates(texts: readonly string[], hasOtherDates: boolean): boolean {
 }
 
 /** Writes the serial numbers in a sheet's time columns as dates. Changes the cells in place, which keeps merges. */
-export function writeSerialDates(grid: Grid, isEnglish: boolean): void {
-  const columns = new Map<number, Set<GridCell>>()
+export function writeSerialDates(grid: ImportGrid, isEnglish: boolean): void {
+  const columns = new Map<number, Set<ImportGridCell>>()
   for (const row of grid)
     for (const [at, cell] of (row ?? []).entries())
       if (cell?.text) columns.set(at, (columns.get(at) ?? new Set()).add(cell))

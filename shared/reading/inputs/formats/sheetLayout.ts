@@ -1,7 +1,7 @@
 /** What read-excel-file does not report about a sheet: number formats, merges, and hidden or struck cells. */
 import { UnreadableFile } from '../decode.ts'
 import type { OfficePackage } from '../docx/parts.ts'
-import { MAX_CELLS } from './builder.ts'
+import { MAX_IMPORTED_CELLS } from './builder.ts'
 import { BUILT_IN_FORMATS } from './cellText.ts'
 
 export type CellStyle = { format: string; isStruck: boolean }
@@ -16,8 +16,8 @@ export type SheetLayout = {
 export const MAX_POSITIONS = 2_000_000
 
 /** Lines above and below the tables take a few cells more. */
-const MAX_SHOWN_CELLS = MAX_CELLS * 1.1
-const MAX_STORED_CELLS = MAX_CELLS * 5
+const MAX_SHOWN_CELLS = MAX_IMPORTED_CELLS * 1.1
+const MAX_STORED_CELLS = MAX_IMPORTED_CELLS * 5
 
 /** Counts a workbook's values as they are met, so that one with too many is refused before it is read whole. */
 export function cellCounter(): (isShown: boolean) => void {

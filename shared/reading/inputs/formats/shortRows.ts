@@ -1,9 +1,9 @@
 /** Finds the columns of a row that has fewer cells than its table, as one below a merged cell has after copying. */
-import { isDateCell, isOwner, namesWork } from '../../reader/entries.ts'
+import { isDateCell, isOwner, soundsLikeWork } from '../../reader/entries.ts'
 import { leadingWhen } from '../../reader/values.ts'
-import type { GridCell } from './builder.ts'
+import type { ImportGridCell } from './builder.ts'
 
-type Row = readonly GridCell[]
+type Row = readonly ImportGridCell[]
 type Kind = 'date' | 'number' | 'schedule' | 'owner' | 'text'
 /** What a column holds in the complete rows. */
 type Profile = { shares: ReadonlyMap<Kind, number>; length: number }
@@ -16,7 +16,7 @@ function kindOf(text: string): Kind {
   if (leadingWhen(text) !== null && (text.includes('\n') || !isDateCell(text))) return 'schedule'
   if (isDateCell(text) || /^\d\d?\.\d\d?$/u.test(text)) return 'date'
   if (/^[\d,.\s]+[万萬]?元?$/u.test(text)) return 'number'
-  return isOwner(text) && !namesWork(text) ? 'owner' : 'text'
+  return isOwner(text) && !soundsLikeWork(text) ? 'owner' : 'text'
 }
 
 function profileOf(rows: readonly Row[], column: number): Profile {
@@ -28,7 +28,7 @@ function profileOf(rows: readonly Row[], column: number): Profile {
   }
 }
 
-const blanks = (count: number): GridCell[] => Array.from({ length: count }, () => ({ text: '' }))
+const blanks = (count: number): ImportGridCell[] => Array.from({ length: count }, () => ({ text: '' }))
 
 /** Fills each short row with empty cells, where its own cells then look most like those of their columns. */
 export function completeRows(rows: readonly Row[], width: number): Row[] {

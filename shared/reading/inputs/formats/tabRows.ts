@@ -2,7 +2,7 @@
 import { cut, joinMarkedText, type MarkedText, trimMarkedText } from '#shared/plan/blocks/marks.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { isIssuer } from '../../reader/frontMatter.ts'
-import { isDateCell, isOwner, namesWork } from '../../reader/entries.ts'
+import { isDateCell, isOwner, soundsLikeWork } from '../../reader/entries.ts'
 import {
   headerColumns,
   isColumnName,
@@ -13,12 +13,12 @@ import {
 } from '../../reader/values.ts'
 import { TABLE } from '../../reader/text.ts'
 import { endsSchedule } from '../../reader/lines.ts'
-import { filled, isHeader, isListLine, MAX_CELL_LINES, rowAt, TAB, type TextRow } from './lineCells.ts'
+import { filled, isHeader, isTabbedListLine, MAX_CELL_LINES, rowAt, TAB, type TextRow } from './lineCells.ts'
 import { isLabelledItem, isListItem } from './tabLists.ts'
 import { isAfterTable } from './tableEnd.ts'
 
 /** `end` is the index of the line after the last row. */
-export type Run = { rows: TextRow[]; end: number }
+export type TabRowRun = { rows: TextRow[]; end: number }
 
 const BAR = /[|｜]/gu
 const SPACES = /[ \u3000]{2,}/gu
@@ -77,7 +77,7 @@ function isLastLine(text: string, below: string, rows: readonly TextRow[]): bool
   // With two columns, a row that lost its date has no tab.
   const isShortRow = first.length === 2 && recent.some(hasDate)
   // A caption has a table below it, and a heading sentences.
-  const isHeading = below.includes('\t') || (below.includes('。') && !namesWork(text))
+  const isHeading = below.includes('\t') || (below.includes('。') && !soundsLikeWork(text))
   return (isWrapped || isShortRow) && !isAfterTable(text) && !isHeading
 }
 
@@ -95,7 +95,7 @@ function placeOf(
   if (isBreak(text)) return null
   const next = nextTabLine(lines, after)
   const below = next < 0 ? [] : rowAt(lines, next, TAB).cells
-  const isInside = next >= 0 && below.length <= first.length && !isHeader(below) && !isListLine(below)
+  const isInside = next >= 0 && below.length <= first.length && !isHeader(below) && !isTabbedListLine(below)
   const cells = rows.slice(-MAX_CELL_LINES).flatMap(filled)
   if (leadingWhen(text) !== null && cells.some((cell) => leadingWhen(cell) !== null)) return 'row'
   if (!isInside && !isLastLine(text, lines[after]?.words ?? '', rows)) return null
@@ -128,11 +128,11 @@ function isIndented(cells: TextRow, width: number, isLast: boolean): boolean {
 
 /** Whether a list line ends the table, unlike a row of full width or one with the next row number. */
 const startsList = (cells: TextRow, first: TextRow, above: TextRow): boolean =>
-  isListLine(cells) &&
+  isTabbedListLine(cells) &&
   (first.length === 2 || cells.length < first.length) &&
   !continuesList(`${above[0]?.words ?? ''}字`, filled(cells).join(''))
 
-function tabRun(lines: readonly MarkedText[], from: number): Run {
+function tabRun(lines: readonly MarkedText[], from: number): TabRowRun {
   const rows: TextRow[] = []
   let [at, end] = [from, from]
   while (at < lines.length) {
@@ -169,7 +169,7 @@ function tabRun(lines: readonly MarkedText[], from: number): Run {
 }
 
 /** Rows with bars, or with several spaces, between their cells. Only bars show that a short line is a row. */
-function barRun(lines: readonly MarkedText[], from: number): Run {
+function barRun(lines: readonly MarkedText[], from: number): TabRowRun {
   const gap = lines[from]?.words.search(BAR) === -1 ? SPACES : BAR
   const rows: TextRow[] = []
   let end = from
@@ -197,11 +197,11 @@ function isUnderMonth(lines: readonly MarkedText[], from: number, rows: readonly
 }
 
 /** The run that starts at a line. It has no rows if it is no table, and then `end` is where to look next. */
-export function runAt(lines: readonly MarkedText[], from: number): Run {
+export function runAt(lines: readonly MarkedText[], from: number): TabRowRun {
   const line = lines[from]?.words ?? ''
   const none = { rows: [], end: from + 1 }
   const { cells } = line.includes('\t') || line.startsWith('"') ? rowAt(lines, from, TAB) : { cells: [] }
-  const isTabbed = filled(cells).length > 1 && !isListLine(cells)
+  const isTabbed = filled(cells).length > 1 && !isTabbedListLine(cells)
   if (isTabbed && isListItem(lines, from)) return none
   // Prose has bars and spaces too, so these need a known header.
   if (!isTabbed && !isMonthHeaderRow(line) && (line.search(BAR) < 0 || headerColumns(line) === null))

@@ -3,24 +3,24 @@ import { CELL_COLUMNS } from '#shared/plan/blocks/block.ts'
 import { TABLE } from '../../reader/text.ts'
 import { withoutLines } from '../collection.ts'
 import { UnreadableFile } from '../decode.ts'
-import type { Cell } from '../docx/cell.ts'
+import type { ImportedCell } from '../docx/cell.ts'
 import type { DocumentText } from '../docx/document.ts'
-import { cellsOf, type GridCell, MAX_CELLS } from './builder.ts'
+import { usedGridCells, type ImportGridCell, MAX_IMPORTED_CELLS } from './builder.ts'
 import { cellRunAt } from './cellRun.ts'
 import type { TextRow } from './lineCells.ts'
 import { completeRows } from './shortRows.ts'
 import { tableLength } from './tableEnd.ts'
-import { type Run, runAt } from './tabRows.ts'
+import { type TabRowRun, runAt } from './tabRows.ts'
 
-const isRegular = (all: GridCell[][]): boolean => all.every(({ length }) => length === all[0]?.length)
+const isRegular = (all: ImportGridCell[][]): boolean => all.every(({ length }) => length === all[0]?.length)
 
 /** Rows of several lengths that have equally many texts were lined up by typing more tabs. */
-function withoutSpareTabs(rows: GridCell[][]): GridCell[][] {
+function withoutSpareTabs(rows: ImportGridCell[][]): ImportGridCell[][] {
   const packed = rows.map((row) => row.filter(({ text }) => text !== ''))
   return !isRegular(rows) && isRegular(packed) ? packed : rows
 }
 
-function tableOf(textRows: readonly TextRow[]): Cell[][] {
+function tableOf(textRows: readonly TextRow[]): ImportedCell[][] {
   const rows = withoutSpareTabs(
     textRows.map((row) => row.map(({ words, marks }) => ({ text: words, marks }))),
   )
@@ -28,8 +28,9 @@ function tableOf(textRows: readonly TextRow[]): Cell[][] {
     (most, row) => Math.max(most, row.findLastIndex(({ text }) => text !== '') + 1),
     0,
   )
-  if (width > CELL_COLUMNS || width * rows.length > MAX_CELLS) throw new UnreadableFile('too-many-cells')
-  return cellsOf(
+  if (width > CELL_COLUMNS || width * rows.length > MAX_IMPORTED_CELLS)
+    throw new UnreadableFile('too-many-cells')
+  return usedGridCells(
     completeRows(
       rows.map((row) => row.slice(0, width)),
       width,
@@ -38,7 +39,7 @@ function tableOf(textRows: readonly TextRow[]): Cell[][] {
 }
 
 /** 注：…⇥⇥: a spreadsheet copies the lines below a table with its tabs. */
-function withoutNotes({ rows, end }: Run, lines: readonly string[]): Run {
+function withoutNotes({ rows, end }: TabRowRun, lines: readonly string[]): TabRowRun {
   const texts = rows.map((row) => row.map(({ words }) => words))
   const count = tableLength(texts, (at) => texts[at]?.length === 1 || texts[at]?.slice(1).join('') !== '')
   let last = end
@@ -56,7 +57,7 @@ export function withTabTables<Text extends DocumentText>(document: Text): Text {
   const lines = texts.map((words, line) => ({ words, marks: document.marks?.get(line) ?? [] }))
   const marks = new Map(document.marks)
   const existing = document.tables.values()
-  const tables: Cell[][][] = []
+  const tables: ImportedCell[][][] = []
   const removed: number[] = []
   let cells = document.tables.flat(2).length
   for (let at = 0; at < lines.length; at++) {
@@ -74,6 +75,6 @@ export function withTabTables<Text extends DocumentText>(document: Text): Text {
     at = Math.max(at, run.end - 1)
   }
   if (removed.length === 0) return document
-  if (cells > MAX_CELLS) throw new UnreadableFile('too-many-cells')
+  if (cells > MAX_IMPORTED_CELLS) throw new UnreadableFile('too-many-cells')
   return { ...document, ...withoutLines({ ...document, text: texts.join('\n'), tables, marks }, removed) }
 }

@@ -2,7 +2,7 @@
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { isIssuer } from '../../reader/frontMatter.ts'
 import { isDateCell, timeOfCell } from '../../reader/entries.ts'
-import { columnOf } from '../../reader/values.ts'
+import { columnRoleOf } from '../../reader/values.ts'
 import { endsSchedule } from '../../reader/lines.ts'
 
 const ROW_NUMBER = /^(?:\d{1,3}[.、]?|[….]+)$/u
@@ -42,7 +42,7 @@ export function tableLength(
     ([first = '', ...others]) =>
       /\p{L}/u.test(first) &&
       !isDateCell(first) &&
-      (others.some(isDateCell) || (columnOf(first) === 'task' && others.some(Boolean))),
+      (others.some(isDateCell) || (columnRoleOf(first) === 'task' && others.some(Boolean))),
   )
   const firstCell = (index: number): string => rows[index]?.[0] ?? ''
   const isRow = (text: string): boolean =>

@@ -2,20 +2,20 @@
 import { langOf } from '#shared/plan/blocks/lang.ts'
 import { BUDGET_NOTE, PAGE_NUMBER } from '../exportMarks.ts'
 import type { Omissions } from '../omissions.ts'
-import { type DocumentBuilder, type Grid, splitTitle } from './builder.ts'
-import { cellText, type CellValue } from './cellText.ts'
+import { type DocumentBuilder, type ImportGrid, splitTitle } from './builder.ts'
+import { cellText, type WorkbookValue } from './cellText.ts'
 import { writeSerialDates } from './serialDates.ts'
 import type { SheetLayout } from './sheetLayout.ts'
 
 /** `sheet` is the name on its tab. */
-export type Sheet = { sheet: string; data: CellValue[][]; layout: SheetLayout }
+export type WorkbookSheet = { sheet: string; data: WorkbookValue[][]; layout: SheetLayout }
 
 const SAMPLE_ROWS = 40
 const NOTES_TAB = /[说說]明$|[备備][注註]$|[须須]知$|^(?:notes?|read ?me|instructions)$/iu
 const DEFAULT_TAB = /^(?:Sheet|工作表)\s?\d+$/u
 const PLAN_TITLE = /计划|計[劃畫]|要[点點]|\bplan\b/iu
 
-function sheetGrid({ data, layout }: Sheet, omissions: Omissions, isEnglish: boolean): Grid {
+function sheetGrid({ data, layout }: WorkbookSheet, omissions: Omissions, isEnglish: boolean): ImportGrid {
   const grid = data.map((values, row) =>
     values.map((value, column) => {
       const style = layout.styleAt(row, column)
@@ -47,7 +47,7 @@ export function reportMargin(kind: 'header' | 'footer', coded: string, omissions
 }
 
 /** Throws UnreadableFile. */
-export function addSheets(builder: DocumentBuilder, sheets: readonly Sheet[]): void {
+export function addSheets(builder: DocumentBuilder, sheets: readonly WorkbookSheet[]): void {
   const texts = sheets
     .flatMap(({ data }) => data.slice(0, SAMPLE_ROWS).flat())
     .filter((one) => typeof one === 'string')

@@ -2,13 +2,13 @@
 import { UnreadableFile } from '../decode.ts'
 import type { Omissions } from '../omissions.ts'
 import type { BiffRecord } from './biff.ts'
-import { type CellValue, isDateFormat } from './cellText.ts'
+import { type WorkbookValue, isDateFormat } from './cellText.ts'
 import { type CellStyle, MAX_POSITIONS, type SheetLayout } from './sheetLayout.ts'
-import { reportMargin, type Sheet } from './workbook.ts'
+import { reportMargin, type WorkbookSheet } from './workbook.ts'
 
 /** What the sheets of a workbook share. */
 export type Globals = { epoch: number; strings: readonly string[]; styles: readonly CellStyle[] }
-type Cell = { row: number; column: number; style: number; value: CellValue }
+type Cell = { row: number; column: number; style: number; value: WorkbookValue }
 
 const RECORD = {
   formula: 0x06,
@@ -50,17 +50,17 @@ const ERRORS: Partial<Record<number, string>> = {
   0x1d: '#NAME?',
   0x24: '#NUM!',
 }
-const boolOrError = (value: number, isError: boolean): CellValue =>
+const boolOrError = (value: number, isError: boolean): WorkbookValue =>
   isError ? (ERRORS[value] ?? '#N/A') : value === 1
 
 /** A formula's saved result. A text is in the String record that follows. */
-function formulaValue(result: DataView): CellValue {
+function formulaValue(result: DataView): WorkbookValue {
   if (result.getUint16(6) !== 0xff_ff) return result.getFloat64(0, true)
   const type = result.getUint8(0)
   return type === 1 || type === 2 ? boolOrError(result.getUint8(2), type === 2) : null
 }
 
-const VALUES = new Map<number, (record: BiffRecord, strings: readonly string[]) => CellValue>([
+const VALUES = new Map<number, (record: BiffRecord, strings: readonly string[]) => WorkbookValue>([
   [RECORD.labelSst, (record, strings) => strings[record.u32()] ?? null],
   [RECORD.label, (record) => record.string().text],
   [RECORD.rString, (record) => record.string().text],
@@ -141,14 +141,14 @@ export function readSheet(
   { epoch, strings, styles }: Globals,
   omissions: Omissions,
   count: (isShown: boolean) => void,
-): Omit<Sheet, 'sheet'> {
+): Omit<WorkbookSheet, 'sheet'> {
   const layout = hiddenAndMerged(records)
   const cells = cellsOf(records, strings, ({ row, column }) => count(!layout.isHidden(row, column)))
   const size = (side: 'row' | 'column'): number =>
     cells.reduce((most, cell) => Math.max(most, cell[side] + 1), 0)
   const [height, width] = [size('row'), size('column')]
   if (height * width > MAX_POSITIONS) throw new UnreadableFile('too-many-cells')
-  const data = Array.from({ length: height }, () => Array.from({ length: width }, (): CellValue => null))
+  const data = Array.from({ length: height }, () => Array.from({ length: width }, (): WorkbookValue => null))
   const cellStyles = new Map<number, CellStyle | undefined>()
   for (const { row, column, style, value } of cells) {
     const isDate = typeof value === 'number' && isDateFormat(styles[style]?.format ?? '')

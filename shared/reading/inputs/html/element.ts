@@ -24,7 +24,7 @@ export function textContent(node: HtmlNode): string {
   return node.nodeType === TEXT_NODE ? (node.nodeValue ?? '') : ''
 }
 
-export const styleOf = (element: HtmlElement): string => element.getAttribute('style') ?? ''
+export const styleAttribute = (element: HtmlElement): string => element.getAttribute('style') ?? ''
 
 export const hasClass = (element: HtmlElement, name: string): boolean =>
   element.getAttribute('class')?.split(/\s+/u).includes(name) ?? false
@@ -33,7 +33,7 @@ export const hasClass = (element: HtmlElement, name: string): boolean =>
 export function htmlAlign(element: HtmlElement): Align | null {
   // A table's `align` places the table, not the text in it.
   for (let at: HtmlElement | null = element; at !== null && at.tagName !== 'TABLE'; at = at.parentElement) {
-    const styled = /(?<![\w-])text-align\s*:\s*([a-z]+)/iu.exec(styleOf(at))?.[1]
+    const styled = /(?<![\w-])text-align\s*:\s*([a-z]+)/iu.exec(styleAttribute(at))?.[1]
     const value = styled ?? at.getAttribute('align') ?? (at.tagName === 'CENTER' ? 'center' : null)
     if (value !== null) return value === 'end' ? 'right' : parseAlign(value.toLowerCase())
   }

@@ -1,6 +1,6 @@
 import { type MarkType, NO_MARK_TYPES } from '#shared/plan/blocks/marks.ts'
 import { mayLink } from '#shared/text/mayLink.ts'
-import { type HtmlElement, styleOf } from './element.ts'
+import { type HtmlElement, styleAttribute } from './element.ts'
 import { cssColour, isRedColour, scriptOf } from './textStyle.ts'
 
 type Name = Exclude<MarkType['name'], 'link' | 'readAs'>
@@ -42,7 +42,7 @@ export class HtmlMarks {
   /** An element's marks, given those it inherits. */
   of(element: HtmlElement, outer: readonly MarkType[]): readonly MarkType[] {
     const { tagName } = element
-    const style = styleOf(element)
+    const style = styleAttribute(element)
     const href = tagName === 'A' ? (element.getAttribute('href') ?? '') : ''
     const isLink = mayLink(href)
     const names = new Map(outer.map((look) => [look.name, look]))

@@ -18,10 +18,10 @@ const BLANK = new RegExp(`[\\s${SOFT}]+`, 'gu')
 export const TITLE_BREAK = '\u2028'
 
 /** Indented by two spaces per nesting level. */
-export const BULLET = '• '
+export const BULLET_MARKER = '• '
 
 /** A list marker. `isDrawn` if the browser generates it; Word writes its markers out as text. */
-export type Marker = { text: string; isDrawn: boolean; depth: number }
+export type HtmlListMarker = { text: string; isDrawn: boolean; depth: number }
 
 /** `heading` is the level in the HTML, or null for plain text. */
 export type HtmlLine = MarkedText & { heading: number | null; align?: Align; page?: Orientation }
@@ -37,7 +37,7 @@ export class LineWriter {
   private lastOrientation: Orientation = 'portrait'
   private open = ''
   private charMarks: (readonly MarkType[])[] = []
-  private marker: Marker | null = null
+  private marker: HtmlListMarker | null = null
   private heading: number | null = null
 
   /** Adds text with these marks. With `isPre`, a newline ends the line. */
@@ -67,7 +67,7 @@ export class LineWriter {
   }
 
   /** Sets the next line's marker. */
-  mark(marker: Marker | null): void {
+  mark(marker: HtmlListMarker | null): void {
     this.marker = marker
   }
 

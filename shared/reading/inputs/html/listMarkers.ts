@@ -1,6 +1,6 @@
 import { drawCount } from '../docx/numbering.ts'
-import { hasDescendant, type HtmlElement, styleOf, textContent } from './element.ts'
-import { BULLET } from './lineWriter.ts'
+import { hasDescendant, type HtmlElement, styleAttribute, textContent } from './element.ts'
+import { BULLET_MARKER } from './lineWriter.ts'
 
 /** CSS list-style-type and the `type` attribute → Word's names for the same; what is not here is drawn in digits. */
 const FORMATS: Readonly<Record<string, string>> = {
@@ -24,26 +24,27 @@ export function drawnMarker(item: HtmlElement, value: number): string {
   const list = item.parentElement
   const type =
     /list-style(?:-type)?\s*:\s*([a-z-]+)/iu.exec(
-      `${styleOf(item)};${list === null ? '' : styleOf(list)}`,
+      `${styleAttribute(item)};${list === null ? '' : styleAttribute(list)}`,
     )?.[1] ??
     item.getAttribute('type') ??
     list?.getAttribute('type') ??
     ''
   if (type === 'none') return ''
-  if (list?.tagName !== 'OL' || BULLETS.has(type)) return BULLET
+  if (list?.tagName !== 'OL' || BULLETS.has(type)) return BULLET_MARKER
   if (CHINESE.test(type)) return `${drawCount(value, 'chineseCounting')}、`
   return `${drawCount(value, FORMATS[type] ?? 'decimal')}. `
 }
 
 const hasSymbolFont = (element: HtmlElement | null): boolean =>
-  element !== null && /font-family\s*:[^;]*(?:Symbol|Wingdings|Webdings|Courier)/iu.test(styleOf(element))
+  element !== null &&
+  /font-family\s*:[^;]*(?:Symbol|Wingdings|Webdings|Courier)/iu.test(styleAttribute(element))
 
 /** The number or sign that Word and WPS write out before a list's item, in an element of its own. */
 export function writtenMarker(element: HtmlElement): string {
   const text = textContent(element).replace(/\s+/gu, ' ').trim()
   const isSign =
     hasSymbolFont(element) || hasSymbolFont(element.parentElement) || hasDescendant(element, hasSymbolFont)
-  if (text.length === 1 && (isSign || /[^\p{L}\p{N}]/u.test(text))) return BULLET
+  if (text.length === 1 && (isSign || /[^\p{L}\p{N}]/u.test(text))) return BULLET_MARKER
   return text === '' || /[、）)】\]]$/u.test(text) ? text : `${text} `
 }
 

@@ -2,7 +2,7 @@
 import { CELL_COLUMNS } from '#shared/plan/blocks/block.ts'
 import { toShares } from '#shared/plan/blocks/columns.ts'
 import type { Orientation } from '#shared/plan/blocks/layout.ts'
-import { childElements, hasClass, type HtmlElement, styleOf } from './element.ts'
+import { childElements, hasClass, type HtmlElement, styleAttribute } from './element.ts'
 
 export const breaksPage = (style: string, side: 'before' | 'after'): boolean =>
   /break-(before|after)\s*:\s*(?:always|page|left|right)/iu.exec(style)?.[1]?.toLowerCase() === side
@@ -26,7 +26,9 @@ type Width = { size: number; isPercent: boolean }
 
 function widthOf(element: HtmlElement): Width {
   const written =
-    /(?<![\w-])width\s*:\s*([^;]+)/iu.exec(styleOf(element))?.[1] ?? element.getAttribute('width') ?? ''
+    /(?<![\w-])width\s*:\s*([^;]+)/iu.exec(styleAttribute(element))?.[1] ??
+    element.getAttribute('width') ??
+    ''
   const [, number, unit = ''] = /^\s*(\d{0,6}\.?\d{1,6})\d*\s*([a-z%]*)/iu.exec(written) ?? []
   return { size: Number(number ?? 0) * (PIXELS[unit.toLowerCase()] ?? 1), isPercent: unit === '%' }
 }
@@ -35,7 +37,7 @@ const spanOf = (element: HtmlElement, name: string): number =>
   Math.min(Math.max(1, Math.trunc(Number(element.getAttribute(name))) || 1), CELL_COLUMNS)
 
 /** The widths of a table's `col` elements, or else of a row without merged cells. Equal ones are nobody's choice. */
-export function tableShares(table: HtmlElement, rows: readonly HtmlElement[][]): number[] | undefined {
+export function htmlTableShares(table: HtmlElement, rows: readonly HtmlElement[][]): number[] | undefined {
   const columns = rows[0]?.reduce((count, cell) => count + spanOf(cell, 'colspan'), 0) ?? 0
   if (columns > CELL_COLUMNS) return undefined
   const declared = childElements(table)

@@ -1,9 +1,9 @@
 import { isRed, isRedHex } from '#shared/plan/blocks/marks.ts'
-import { type HtmlElement, styleOf } from './element.ts'
+import { type HtmlElement, styleAttribute } from './element.ts'
 
 /** The text colour that an element sets, if any. */
 export const cssColour = (element: HtmlElement): string | null =>
-  /(?<![\w-])color\s*:\s*([^;!]+)/iu.exec(styleOf(element))?.[1] ??
+  /(?<![\w-])color\s*:\s*([^;!]+)/iu.exec(styleAttribute(element))?.[1] ??
   (element.tagName === 'FONT' ? element.getAttribute('color') : null)
 
 export function isRedColour(value: string): boolean {

@@ -1,4 +1,4 @@
-import { hasClass, hasDescendant, type HtmlElement, styleOf } from './element.ts'
+import { hasClass, hasDescendant, type HtmlElement, styleAttribute } from './element.ts'
 
 /** Elements without visible text. */
 const SILENT = new Set(
@@ -14,7 +14,7 @@ const HIDDEN =
 const SIZELESS = /(?<![\w-])font-size\s*:\s*0(?:\.0+)?(?:px|pt|r?em|%)?\s*(?:[;!]|$)/iu
 
 export const isHiddenByAttribute = (element: HtmlElement): boolean =>
-  element.getAttribute('hidden') !== null || HIDDEN.test(styleOf(element))
+  element.getAttribute('hidden') !== null || HIDDEN.test(styleAttribute(element))
 
 /** Whether an element and its descendants show no text. */
 export function isHidden(element: HtmlElement): boolean {
@@ -23,7 +23,8 @@ export function isHidden(element: HtmlElement): boolean {
   if (element.tagName === 'DEL' && element.getAttribute('datetime') !== null) return true
   if (hasClass(element, 'msocomanchor') || hasClass(element, 'jammer')) return true
   return (
-    SIZELESS.test(styleOf(element)) && !hasDescendant(element, (one) => styleOf(one).includes('font-size'))
+    SIZELESS.test(styleAttribute(element)) &&
+    !hasDescendant(element, (one) => styleAttribute(one).includes('font-size'))
   )
 }
 

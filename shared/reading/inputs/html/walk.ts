@@ -3,20 +3,20 @@ import { alignField } from '#shared/plan/blocks/align.ts'
 import { CELL_COLUMNS, CELL_ROWS } from '#shared/plan/blocks/block.ts'
 import { joinMarkedText, type MarkType, NO_MARK_TYPES } from '#shared/plan/blocks/marks.ts'
 import { TABLE } from '../../reader/text.ts'
-import { type Cell, withShares } from '../docx/cell.ts'
+import { type ImportedCell, withShares } from '../docx/cell.ts'
 import {
   childElements,
   hasClass,
   htmlAlign,
   type HtmlElement,
   isElement,
-  styleOf,
+  styleAttribute,
   textContent,
 } from './element.ts'
 import { HtmlMarks } from './htmlMarks.ts'
 import { type HtmlLine, LineWriter, TITLE_BREAK } from './lineWriter.ts'
 import { Counter, drawnMarker, writtenMarker } from './listMarkers.ts'
-import { breaksPage, orientationOf, tableShares } from './pageLayout.ts'
+import { breaksPage, orientationOf, htmlTableShares } from './pageLayout.ts'
 
 const BLOCK_TAGS = new Set(
   (
@@ -35,7 +35,7 @@ export type WalkRules = {
   landscape: readonly string[]
 }
 
-export type SpannedCell = Cell & { rows: number; columns: number }
+export type SpannedCell = ImportedCell & { rows: number; columns: number }
 /** Each table has a `TABLE` line at its position. */
 export type HtmlContent = { lines: HtmlLine[]; tables: SpannedCell[][][] }
 
@@ -87,7 +87,7 @@ class Walker {
     const context = { ...outer, marks: this.marks.of(element, outer.marks) }
     const { writer } = this
     const { tagName } = element
-    const style = styleOf(element)
+    const style = styleAttribute(element)
     if (/mso-list\s*:\s*ignore/iu.test(style)) {
       writer.mark({ text: writtenMarker(element), isDrawn: false, depth: 0 })
       return
@@ -133,7 +133,7 @@ class Walker {
       .map((row) => this.accepted(row, /^T[DH]$/u))
     if (!context.isInCell && !this.rules.isLayoutTable(table, rows)) {
       const cells = rows.map((row) => row.map((cell) => this.cell(cell, context)))
-      this.tables.push(withShares(cells, tableShares(table, rows)))
+      this.tables.push(withShares(cells, htmlTableShares(table, rows)))
       this.writer.addLine({ words: TABLE, marks: [], heading: null })
       return
     }

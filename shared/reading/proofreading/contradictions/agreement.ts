@@ -10,11 +10,11 @@ import type { Reading } from '../../reader/entries.ts'
 import {
   currencyKey,
   HAS_CURRENCY,
-  isYear,
+  isWholeYear,
   parseTime,
   placeDates,
   type Quantity,
-  type Time,
+  type TimeValue,
   type TimeConventions,
 } from '../../reader/values.ts'
 import type { Statement } from './statements.ts'
@@ -103,7 +103,7 @@ const monthsOf = (entry: Reading): readonly number[] =>
   'task' in entry ? entry.months : entry.deadline?.month ? [entry.deadline.month] : []
 
 /** 8日 and 下旬 lie in the entry's months. Null if the time has no days in the calendar. */
-function daysOf({ months, dates }: Time, entry: Reading, { range }: Setting): DaySpan[] | null {
+function daysOf({ months, dates }: TimeValue, entry: Reading, { range }: Setting): DaySpan[] | null {
   const own = [...monthsOf(entry)]
   if (months !== null) return placeDates(dates, range)
   return own.length === 0
@@ -117,14 +117,18 @@ function daysOf({ months, dates }: Time, entry: Reading, { range }: Setting): Da
 const isWithin = (inner: readonly number[], outer: readonly number[]): boolean =>
   inner.every((month) => outer.includes(month))
 
-function agreesWithTime(stated: Time, { entry, shown, isTimeEntered }: Valued, setting: Setting): boolean {
+function agreesWithTime(
+  stated: TimeValue,
+  { entry, shown, isTimeEntered }: Valued,
+  setting: Setting,
+): boolean {
   // A year dates no work within the plan.
-  if (stated.dates.every(isYear)) return true
+  if (stated.dates.every(isWholeYear)) return true
   const own = parseTime(shown.due, setting.conventions)
   // Nobody can tell whether a date is 学期末.
   if (own === null && isTimeEntered) return false
   // Work that was moved to 全年 has lost its date.
-  if (own?.dates.every(isYear)) return !isTimeEntered
+  if (own?.dates.every(isWholeYear)) return !isTimeEntered
   // 年底 and 上半年 are deadlines without a month.
   const span = 'metric' in entry && entry.deadline?.month === null ? entry.deadline.part : undefined
   if (span && span === stated.deadline?.part) return true
@@ -147,7 +151,7 @@ function isSameName(one: string, other: string): boolean {
 }
 
 /** `all` are the statements about the entry, for a rate's count and a sum's parts. */
-export function agrees(
+export function statementAgrees(
   statement: Statement,
   valued: Valued,
   all: readonly Statement[],

@@ -9,7 +9,7 @@ import type { Finding } from '#shared/plan/check/check.ts'
 import {
   type FieldName,
   fieldsIn,
-  isBlank,
+  isBlankValue,
   tailsIn,
   withoutBracketedFields,
 } from '#shared/plan/fields/fields.ts'
@@ -25,13 +25,13 @@ import {
   kindOf,
   overlap,
   type Reading,
-  valuesIn,
+  fieldValuesIn,
 } from '../../reader/entries.ts'
 import { ANY_YEAR, nameFinder, namesIn } from '../../reader/values.ts'
 import type { BlockSource, PlanReading } from '../../reader/read.ts'
 import type { Span } from '../../reader/text.ts'
 import { cellsOf } from '../../table/cells.ts'
-import { agrees, type Setting } from './agreement.ts'
+import { statementAgrees, type Setting } from './agreement.ts'
 import { mentionFinder } from './mentions.ts'
 import { restatementsOf } from './restatements.ts'
 import {
@@ -52,8 +52,8 @@ import {
   isLabelled,
   mayBeBudget,
   memoizeBySource,
-  NEIGHBOURS,
-  type Subject,
+  COMPARED_NEIGHBOURS,
+  type StatementSubject,
   subjectsOf,
 } from './subjects.ts'
 
@@ -82,7 +82,7 @@ function statementsInLeftovers(source: BlockSource, entries: readonly Reading[])
   const { block, context } = source
   return bracketedOf(source).flatMap(({ name, from, to }) => {
     const value = block.text.slice(from, to)
-    if (isBlank(value) || entries.some(({ words, time }) => `${words?.[name]} ${time}`.includes(value)))
+    if (isBlankValue(value) || entries.some(({ words, time }) => `${words?.[name]} ${time}`.includes(value)))
       return []
     const stated = {
       due: () => statedTimes(value, context),
@@ -104,7 +104,7 @@ const figuresOf = memoizeBySource((source): Statement[] => {
 
 /** Whether the entry has a value that the reader did not find in its sentence. */
 function isFromElsewhere(
-  subject: Subject,
+  subject: StatementSubject,
   field: FieldName,
   { block, context }: BlockSource,
   front: Front,
@@ -113,7 +113,7 @@ function isFromElsewhere(
   const kind = kindOf(entry)
   if (!FIELDS_OF[kind].includes(field)) return false
   if (isEntered(subject, field, front)) return true
-  const isCorrected = entry.fixed.length > 0 && !hasValues(entry, valuesIn(kind, field, placed.reading))
+  const isCorrected = entry.fixed.length > 0 && !hasValues(entry, fieldValuesIn(kind, field, placed.reading))
   // Without the annex, the last look lists the corrections that are not printed.
   if (isCorrected) return front.fields === 'annex' || field === 'owners' || field === 'budget'
   // A doubt asks about the other value already.
@@ -146,8 +146,8 @@ function isOnlyLabel(statement: Statement, source: BlockSource): boolean {
 /** Whether a statement is another entry's words, or the figure of a goal. */
 function isAccountedFor(
   statement: Statement,
-  own: Subject,
-  near: readonly Subject[],
+  own: StatementSubject,
+  near: readonly StatementSubject[],
   setting: Setting,
 ): boolean {
   return near.some((other) => {
@@ -171,13 +171,13 @@ function isAccountedFor(
       mayBeTheirs &&
       statement.field !== 'target' &&
       FIELDS_OF[kindOf(entry)].includes(statement.field) &&
-      agrees(statement, other, [statement], setting)
+      statementAgrees(statement, other, [statement], setting)
     )
   })
 }
 
 /** 教师节慰问 names an occasion, and `check` compares that with its month. 春节前夕 is a time. */
-function isOccasion(statement: Statement, { entry, placed }: Subject): boolean {
+function isOccasion(statement: Statement, { entry, placed }: StatementSubject): boolean {
   const dates = statement.field === 'due' ? statement.readings.flatMap((time) => time.dates) : null
   if (!dates?.every(({ isFestival }) => isFestival)) return false
   if (!isLabelled(placed, 'due')) return true
@@ -187,7 +187,7 @@ function isOccasion(statement: Statement, { entry, placed }: Subject): boolean {
 }
 
 /** The words that a correction has answered: a guess, or a frequency that the author said is none. */
-function isAnswered(statement: Statement, { placed, shown }: Subject, text: string): boolean {
+function isAnswered(statement: Statement, { placed, shown }: StatementSubject, text: string): boolean {
   if (statement.field === 'owners') return statement.isGuess === true
   if (!contains(placed, statement)) return false
   if (statement.field === 'due') return isTimeInName(text, statement)
@@ -195,20 +195,28 @@ function isAnswered(statement: Statement, { placed, shown }: Subject, text: stri
 }
 
 /** Whether a time is among words that the author entered as the sentence has them: "before the autumn half-term". */
-function isInEnteredTime(statement: Statement, { scope, shown: { due } }: Subject, text: string): boolean {
+function isInEnteredTime(
+  statement: Statement,
+  { scope, shown: { due } }: StatementSubject,
+  text: string,
+): boolean {
   if (statement.field !== 'due') return false
   const at = text.slice(scope.start, scope.end).toLowerCase().indexOf(due.toLowerCase())
   return at >= 0 && scope.start + at <= statement.start && statement.end <= scope.start + at + due.length
 }
 
 /** 春季踏青，秋季登山: where the entry's own words name a season, another clause's is about other work. */
-const isOthersSeason = (statement: Statement, { placed }: Subject, all: readonly Statement[]): boolean =>
+const isOthersSeason = (
+  statement: Statement,
+  { placed }: StatementSubject,
+  all: readonly Statement[],
+): boolean =>
   'isSeason' in statement &&
   !contains(placed, statement) &&
   all.some((one) => 'isSeason' in one && contains(placed, one))
 
 /** What an entry's row has in its own columns. A cell that other work takes is theirs. */
-function statementsInRow({ context }: BlockSource, near: readonly Subject[]): Statement[] {
+function statementsInRow({ context }: BlockSource, near: readonly StatementSubject[]): Statement[] {
   const { cell } = context
   if (cell === null) return []
   const isShared = (field: FieldName): boolean =>
@@ -238,13 +246,19 @@ function remarksIn(row: readonly BlockSource[], { context: { cell } }: BlockSour
 }
 
 /** The statements in each subject's scope. Both lists are in text order. */
-function statementsAbout(subjects: readonly Subject[], statements: readonly Statement[]): Statement[][] {
+function statementsAbout(
+  subjects: readonly StatementSubject[],
+  statements: readonly Statement[],
+): Statement[][] {
   const about = subjects.map((): Statement[] => [])
   const whole = subjects.findIndex(({ entry }) => entry.source === 'block')
   let at = 0
   for (const statement of statements) {
     while ((subjects[at + 1]?.placed.start ?? Infinity) <= statement.start) at += 1
-    const near = Array.from({ length: 2 * NEIGHBOURS + 1 }, (_, step) => at - NEIGHBOURS + step)
+    const near = Array.from(
+      { length: 2 * COMPARED_NEIGHBOURS + 1 },
+      (_, step) => at - COMPARED_NEIGHBOURS + step,
+    )
     for (const index of new Set([whole, ...near])) {
       const scope = subjects[index]?.scope
       if (scope && contains(scope, statement)) about[index]?.push(statement)
@@ -287,7 +301,7 @@ export function contradictionsOf(whole: PlanReading, members: readonly string[] 
   }
   const mentionsOf = mentionFinder(sources(), entries)
   /** What other sentences say about an entry that they name. Each is quoted whole, so that the author finds it. */
-  const statementsElsewhere = ({ entry }: Subject): Statement[] =>
+  const statementsElsewhere = ({ entry }: StatementSubject): Statement[] =>
     mentionsOf(entry).flatMap(({ source, sentence }) =>
       statementsIn(source, false)
         .filter((one) => contains(sentence, one))
@@ -313,7 +327,7 @@ export function contradictionsOf(whole: PlanReading, members: readonly string[] 
     return statementsAbout(subjects, statements).flatMap((about, at) => {
       const subject = subjects[at]
       if (subject === undefined) return []
-      const near = subjects.slice(Math.max(0, at - NEIGHBOURS), at + 1 + NEIGHBOURS)
+      const near = subjects.slice(Math.max(0, at - COMPARED_NEIGHBOURS), at + 1 + COMPARED_NEIGHBOURS)
       const apart =
         hasEntered && kindOf(subject.entry) !== 'goal'
           ? [...statementsInRow(source, near), ...inRemarks, ...statementsElsewhere(subject)]
@@ -333,7 +347,7 @@ export function contradictionsOf(whole: PlanReading, members: readonly string[] 
             ? isEntered(subject, 'due', front)
             : isFromElsewhere(subject, one.field, source, front)) &&
           !isOccasion(one, subject) &&
-          !agrees(one, subject, outside.includes(one) ? [one, ...counts] : all, setting) &&
+          !statementAgrees(one, subject, outside.includes(one) ? [one, ...counts] : all, setting) &&
           (outside.includes(one) || !isExplained(one)),
       )
       const prose = statementsOf(source).text.slice(subject.scope.start, subject.scope.end)
@@ -369,7 +383,7 @@ function contradiction(
 ): Contradiction {
   const { block, quote } = entry
   const stated = [...new Set(list.map(({ words, quote: sentence }) => sentence ?? words))]
-  const value = isBlank(shown) ? '' : shown
+  const value = isBlankValue(shown) ? '' : shown
   // A decision's hash ignores years, so unhashed it would not tell 2000元 from 2050元.
   const judged = { block, metric: field, quote: hashOf([...stated, value].join('\n')).toString(36) }
   return { kind: 'contradiction', block, quote, entry, field, stated, value, judged }

@@ -18,9 +18,9 @@ import {
   plainForm,
   type Quantity,
   SEASONS,
-  type Sum,
-  sumsIn,
-  type Time,
+  type ProseSum,
+  sumsInProse,
+  type TimeValue,
   type TimeConventions,
   timesIn,
 } from '../../reader/values.ts'
@@ -29,10 +29,10 @@ import { clausesOf, pattern, type Span, withFlags } from '../../reader/text.ts'
 /** `quote` is its sentence, if that is not the entry's own. */
 export type Statement = Span & { words: string; quote?: string } & (
     | { field: 'target'; quantity: Quantity; isGoal: boolean }
-    | { field: 'due'; readings: Time[]; isSeason?: boolean }
+    | { field: 'due'; readings: TimeValue[]; isSeason?: boolean }
     | { field: 'frequency'; recurrence: MonthlyItem['recurrence']; count?: number | null }
     | { field: 'owners'; isGuess?: boolean }
-    | ({ field: 'budget' } & Sum)
+    | ({ field: 'budget' } & ProseSum)
   )
 
 const located = (text: string, { start, end }: Span): Span & { words: string } => ({
@@ -68,7 +68,7 @@ function unread(text: string, rule: RegExp, read: readonly Span[]): (Span & { ha
 }
 
 /** 2/10 may be either day, unless the plan shows its order. */
-function readingsOf(words: string, conventions: TimeConventions): Time[] {
+function readingsOf(words: string, conventions: TimeConventions): TimeValue[] {
   const [first, second] = words.split('/')
   const orders = second === undefined ? [] : [`${first}月${second}日`, `${second}月${first}日`]
   const own = parseTime(words, conventions)
@@ -87,10 +87,10 @@ export function statedTimes(text: string, conventions: TimeConventions): Stateme
 
 /** 比去年多500元 is no budget, and 问卷200份 no sum. `times` are the text's. */
 export function statedSums(text: string, times: readonly Span[] = []): Statement[] {
-  const found = sumsIn(text)
+  const found = sumsInProse(text)
   const loose = unread(text, FIGURE, [...found, ...times])
   const counts = loose.length === 0 ? [] : quantitiesIn(text).filter(({ quantity }) => quantity.unit !== null)
-  const figures = loose.flatMap(({ hasCurrency, ...span }): Sum[] => {
+  const figures = loose.flatMap(({ hasCurrency, ...span }): ProseSum[] => {
     const { words } = located(text, span)
     const amount = /^20\d\d$/u.test(words) ? null : parseMoney(words)
     const isCount = BEFORE_NOUN.test(text.slice(span.end)) || counts.some((one) => overlap(one, span))

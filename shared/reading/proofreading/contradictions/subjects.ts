@@ -7,7 +7,7 @@ import { wasEntered } from '#shared/plan/decisions/parts.ts'
 import {
   type EntryKind,
   kindOf,
-  type Placed,
+  type PlacedEntry,
   readEntries,
   type Reading,
   sentenceAround,
@@ -21,10 +21,10 @@ import { cellsOf } from '../../table/cells.ts'
 import type { Valued } from './agreement.ts'
 
 /** An entry of the plan with its place in its block. `scope` has the words that are about it. */
-export type Subject = Valued & { placed: Placed; sentence: Span; scope: Span }
+export type StatementSubject = Valued & { placed: PlacedEntry; sentence: Span; scope: Span }
 
 /** A statement is compared with this many entries on either side, which keeps a long block linear. */
-export const NEIGHBOURS = 8
+export const COMPARED_NEIGHBOURS = 8
 
 /** The reader keeps a block's reading until the block or its context changes, so that is the key. */
 export function memoizeBySource<T>(work: (source: BlockSource) => T): (source: BlockSource) => T {
@@ -32,14 +32,18 @@ export function memoizeBySource<T>(work: (source: BlockSource) => T): (source: B
   return (source) => (cacheOf(source.reading).value ??= work(source))
 }
 
-const placedIn = memoizeBySource(({ block, context }): Placed[] => readEntries(block, context).entries)
+const placedIn = memoizeBySource(({ block, context }): PlacedEntry[] => readEntries(block, context).entries)
 
 /** Pairs a block's entries of one kind with their places. The plan leaves out those that were rejected or are past. */
-function withPlaces(source: BlockSource, kind: EntryKind, entries: readonly Reading[]): [Reading, Placed][] {
+function withPlaces(
+  source: BlockSource,
+  kind: EntryKind,
+  entries: readonly Reading[],
+): [Reading, PlacedEntry][] {
   const read: readonly Reading[] = kind === 'goal' ? source.reading.goals : source.reading.monthly
   const places = placedIn(source).filter(({ reading }) => kindOf(reading) === kind)
   const byStart = Map.groupBy(places, (_, index) => read[index]?.start)
-  return entries.flatMap((entry): [Reading, Placed][] => {
+  return entries.flatMap((entry): [Reading, PlacedEntry][] => {
     const placed = kindOf(entry) === kind ? byStart.get(entry.start)?.shift() : undefined
     return placed ? [[entry, placed]] : []
   })
@@ -57,7 +61,7 @@ export function subjectsOf(
   entries: readonly Reading[],
   lang: Plan['lang'],
   front: Front,
-): Subject[] {
+): StatementSubject[] {
   const { text, kind } = source.block
   const pairs = [...withPlaces(source, 'monthlyItem', entries), ...withPlaces(source, 'goal', entries)]
   const sorted = pairs.toSorted(([, a], [, b]) => a.start - b.start)
@@ -65,7 +69,7 @@ export function subjectsOf(
   return sorted.map(([entry, placed], at) => {
     const own = sentences[at] ?? placed
     const next = sentences
-      .slice(at + 1, at + 1 + NEIGHBOURS)
+      .slice(at + 1, at + 1 + COMPARED_NEIGHBOURS)
       .find(({ start }, step) => start > own.start && !mayBeBudget(sorted[at + 1 + step]?.[0]))
     const isWhole = kind === 'monthlyItem' && entry.source === 'block'
     const start = isWhole || (at === 0 && (kind === 'cell' || kind === 'goal')) ? 0 : own.start
@@ -87,12 +91,12 @@ export function subjectsOf(
   })
 }
 
-export const isLabelled = ({ spans }: Placed, field: FieldName): boolean =>
+export const isLabelled = ({ spans }: PlacedEntry, field: FieldName): boolean =>
   spans[field]?.[0]?.label !== undefined
 
 /** Whether the author gave the entry this value, under a label or in place of its old words. */
 export const isEntered = (
-  { entry, placed }: Pick<Subject, 'entry' | 'placed'>,
+  { entry, placed }: Pick<StatementSubject, 'entry' | 'placed'>,
   field: FieldName,
   { decisions }: Front,
 ): boolean => isLabelled(placed, field) || wasEntered(entry, field, decisions)

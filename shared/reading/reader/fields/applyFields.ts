@@ -10,13 +10,20 @@ import {
 import type { FieldWords } from '#shared/plan/plan.ts'
 import { trimTask } from '../items/items.ts'
 import { markerLength } from '../items/proseTask.ts'
-import { recordOf } from '../items/records.ts'
+import { taskRecordOf } from '../items/records.ts'
 import { hasOtherLabel } from '../phrases/details.ts'
 import type { TimeConventions } from '../values/time.ts'
 import { hasBalancedBrackets } from '../values/time/tokens.ts'
 import { overlapping } from '../text/spanSearch.ts'
 import { assignFields } from './assignFields.ts'
-import { isProse, type Placed, placeAll, readAround, type Readings, withLabelledEntries } from './placed.ts'
+import {
+  isProseBlock,
+  type PlacedEntry,
+  placeAll,
+  readAroundTails,
+  type Readings,
+  withLabelledEntries,
+} from './placed.ts'
 import { hasSentence, isFieldOf } from './readFields.ts'
 import { PHRASES, type Reading, wordsAt } from './spans.ts'
 import { type EntryKind, parseField } from './values.ts'
@@ -69,7 +76,7 @@ function isStrict(reading: Reading, { target = '' }: FieldWords): boolean {
 }
 
 /** Adds `title` and `words`, and what a goal's words say of its day and its bound. */
-export function described({ reading, spans, tails }: Placed, text: string): Reading {
+export function described({ reading, spans, tails }: PlacedEntry, text: string): Reading {
   const words: FieldWords = { ...reading.words }
   for (const name of FIELD_NAMES) if (spans[name]?.length) words[name] = wordsAt(text, spans[name])
   const name =
@@ -89,7 +96,7 @@ export function described({ reading, spans, tails }: Placed, text: string): Read
 }
 
 /** A task keeps its fields' words. So does a quote in prose, by which members' decisions are stored. */
-function asQuoted({ reading, spans }: Placed, block: Block, whole: Readings): Reading {
+function asQuoted({ reading, spans }: PlacedEntry, block: Block, whole: Readings): Reading {
   if ('task' in reading && reading.source === 'block') {
     const task = whole.monthly.find(({ source }) => source === 'block')?.task ?? reading.task
     return { ...reading, start: 0, quote: block.text, task: hasBalancedBrackets(task) ? task : reading.task }
@@ -119,7 +126,7 @@ export function withFields<T extends Readings>(
   block: Block,
   context: TimeConventions & { below: string; isPast: boolean },
   read: (block: Block) => T,
-): { readings: T; entries: Placed[] } {
+): { readings: T; entries: PlacedEntry[] } {
   const text = block.text + context.below
   const whole = read(block)
   const hasEntries = whole.goals.length + whole.monthly.length > 0
@@ -130,14 +137,14 @@ export function withFields<T extends Readings>(
   if (!hasEntries && tails.length === 0) return { readings: whole, entries: [] }
   const isItem = block.kind === 'monthlyItem'
   // A record names its task by a label too.
-  const isCut = tails.length > 0 && !(isItem && recordOf(block.text) !== null)
+  const isCut = tails.length > 0 && !(isItem && taskRecordOf(block.text) !== null)
   const found = isCut
-    ? readAround(block, text, tails, read)
-    : { readings: whole, entries: placeAll(block.text, whole, isProse(block)) }
+    ? readAroundTails(block, text, tails, read)
+    : { readings: whole, entries: placeAll(block.text, whole, isProseBlock(block)) }
   const all = isCut && !isItem ? withLabelledEntries(block, text, tails, found.entries, whole) : found.entries
   const fields = assignFields(block, text, tails, all)
   const source = { text, tails, months: block.months ?? [], context }
-  const entries = all.map((one): Placed => {
+  const entries = all.map((one): PlacedEntry => {
     const entry = tails.length > 0 ? withValues(one, fields.get(one) ?? [], source) : one
     const named = { ...entry, reading: described(entry, text) }
     const reading = isCut ? asQuoted(named, block, whole) : named.reading

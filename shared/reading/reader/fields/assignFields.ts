@@ -2,17 +2,17 @@
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { isOwnField, type LabelledField, type Tail } from '#shared/plan/fields/fields.ts'
 import type { Span } from '../text/clauses.ts'
-import { type Placed, wordsBefore } from './placed.ts'
+import { type PlacedEntry, wordsBefore } from './placed.ts'
 import { hasField, kindOf, overlap } from './spans.ts'
 import { FIELDS_OF } from './values.ts'
 
 const WORD = /[\p{L}\p{N}]/u
 
 /** The entry that a tail follows, with any that is read from the same words. */
-function entriesAt(entries: readonly Placed[], sentence: Span, tail: Tail): Placed[] {
+function entriesAt(entries: readonly PlacedEntry[], sentence: Span, tail: Tail): PlacedEntry[] {
   const near = entries.filter((one) => overlap(one, sentence))
   const last = near.at(-1)
-  const isLastOfKind = ({ reading, start }: Placed): boolean =>
+  const isLastOfKind = ({ reading, start }: PlacedEntry): boolean =>
     near.every((other) => kindOf(other.reading) !== kindOf(reading) || other.start <= start)
   // The tail of a goal within a task's sentence is only the goal's.
   return near.filter(
@@ -28,9 +28,9 @@ export function assignFields(
   block: Block,
   text: string,
   tails: readonly Tail[],
-  entries: readonly Placed[],
-): Map<Placed, LabelledField[]> {
-  const taken = new Map(entries.map((entry): [Placed, LabelledField[]] => [entry, []]))
+  entries: readonly PlacedEntry[],
+): Map<PlacedEntry, LabelledField[]> {
+  const taken = new Map(entries.map((entry): [PlacedEntry, LabelledField[]] => [entry, []]))
   const item = entries.find(({ reading }) => block.kind === 'monthlyItem' && reading.source === 'block')
   let [from, lastClosing] = [0, 0]
   for (const [index, tail] of tails.entries()) {
@@ -49,7 +49,7 @@ export function assignFields(
       (one) => own.includes(one) || (isClosing && !item && one.start >= from && one.start < tail.start),
     )
     for (const one of covered.length === 1 ? covered : own) one.tails.push(tail)
-    const assignments = tail.fields.map((field): [LabelledField, Placed[]] => {
+    const assignments = tail.fields.map((field): [LabelledField, PlacedEntry[]] => {
       const { name } = field
       const able = covered.filter(({ reading }) => FIELDS_OF[kindOf(reading)].includes(name))
       const open = able.filter(
@@ -60,7 +60,8 @@ export function assignFields(
       const isOwn = isOwnField(text, field)
       if (name === 'budget') return [field, budgetHolders(direct, others, isOwn)]
       if (isOwn || (name !== 'owners' && name !== 'due')) return [field, direct]
-      const statesOwn = (one: Placed): boolean => one.spans[name]?.some((span) => overlap(span, one)) ?? false
+      const statesOwn = (one: PlacedEntry): boolean =>
+        one.spans[name]?.some((span) => overlap(span, one)) ?? false
       return [field, [...others, ...direct.filter((one) => others.length === 0 || !statesOwn(one))]]
     })
     for (const [field, takers] of assignments) for (const one of takers) taken.get(one)?.push(field)
@@ -69,7 +70,11 @@ export function assignFields(
 }
 
 /** A budget is counted once: one for several goals is on the first of them. */
-function budgetHolders(direct: readonly Placed[], others: readonly Placed[], isOwn: boolean): Placed[] {
+function budgetHolders(
+  direct: readonly PlacedEntry[],
+  others: readonly PlacedEntry[],
+  isOwn: boolean,
+): PlacedEntry[] {
   const goals = others.filter(({ reading }) => kindOf(reading) === 'goal')
   if (direct.length === 0) return (goals.length > 0 ? goals : others).slice(0, 1)
   const isShared = !isOwn && goals.length > 0 && direct.every(({ reading }) => kindOf(reading) === 'goal')

@@ -1,15 +1,15 @@
 /** The one item of a scheme for an event. It is read from the line of its time, which also holds any further fields. */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { fieldsIn, isBlank, type LabelledField, tailsIn } from '#shared/plan/fields/fields.ts'
+import { fieldsIn, isBlankValue, type LabelledField, tailsIn } from '#shared/plan/fields/fields.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import { isPending, itemOf, NO_CONTEXT } from '../items/items.ts'
-import { type SchemeEvent, timeOfLine, wordsOf } from '../items/scheme.ts'
+import { saysPending, itemOf, NO_ITEM_CONTEXT } from '../items/items.ts'
+import { type SchemeEvent, timeOfLine, slicedWords } from '../items/scheme.ts'
 import { ownersInCell } from '../phrases/people.ts'
 import { timesIn } from '../phrases/times.ts'
 import { whenOf } from '../phrases/when.ts'
 import type { TimeConventions } from '../values/time.ts'
 import { described } from './applyFields.ts'
-import type { Placed, Readings } from './placed.ts'
+import type { PlacedEntry, Readings } from './placed.ts'
 import { isClock, isFieldOf } from './readFields.ts'
 import { parseField } from './values.ts'
 import { withValues } from './withValues.ts'
@@ -34,26 +34,26 @@ export const isEventLine = ({ marks = [] }: Block, event: SchemeEvent | null): e
 export function eventEntries(
   block: Block,
   context: TimeConventions & { event: SchemeEvent | null },
-): { readings: Readings & { hasLostDash: false; columns: null }; entries: Placed[] } | null {
+): { readings: Readings & { hasLostDash: false; columns: null }; entries: PlacedEntry[] } | null {
   const { id, text } = block
   const { event } = context
   if (!isEventLine(block, event) || text.trim() === '') return null
-  const owners = event.owners && wordsOf(event.owners)
+  const owners = event.owners && slicedWords(event.owners)
   const time = timeField(block, context)
   const later = fieldsIn(text).filter((one) => one.start >= time.to && isFieldOf('monthlyItem', text, one))
-  const { end: _end, ...empty } = itemOf('', NO_CONTEXT)
+  const { end: _end, ...empty } = itemOf('', NO_ITEM_CONTEXT)
   const item: MonthlyItem = {
     ...empty,
     block: id,
     start: time.start,
     quote: text.slice(time.start),
     source: 'prose',
-    task: wordsOf(event.name),
-    pending: isPending(text.slice(time.from, time.to)),
+    task: slicedWords(event.name),
+    pending: saysPending(text.slice(time.from, time.to)),
     doubt: null,
     expected: null,
     fixed: [],
-    ...(owners && !isBlank(owners) && { ...ownersInCell(owners), words: { owners } }),
+    ...(owners && !isBlankValue(owners) && { ...ownersInCell(owners), words: { owners } }),
   }
   const tails = tailsIn(text)
   const placed = { start: time.start, end: text.length, reading: item, spans: {}, tails }

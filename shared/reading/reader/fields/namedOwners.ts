@@ -4,7 +4,7 @@ import { memoizeRecent } from '#shared/plan/lib/memoize.ts'
 import { givenName, type OwnerAnswer } from '#shared/plan/decisions/owners.ts'
 import { isInWord } from '../phrases/knownNames.ts'
 import { areGuessedOwners } from './guesses.ts'
-import type { Placed, Readings } from './placed.ts'
+import type { PlacedEntry, Readings } from './placed.ts'
 import { kindOf, quoteSpan, type Reading, sentenceAround, separatorFor } from './spans.ts'
 
 /** A text with spaces for its labelled fields, whose owners some row has already. Each row of a block asks for it. */
@@ -65,7 +65,7 @@ export function answerFor(
 }
 
 /** The names come before those that the rules read, and replace a guess. A label has the last word. */
-function withOwners(text: string, placed: Placed, names: readonly string[]): Placed {
+function withOwners(text: string, placed: PlacedEntry, names: readonly string[]): PlacedEntry {
   const { reading } = placed
   const { owners: stated, ...spans } = placed.spans
   const { owners: written, ...words } = reading.words ?? {}
@@ -82,9 +82,9 @@ function withOwners(text: string, placed: Placed, names: readonly string[]): Pla
 /** A block's entries with the owners that its `answers` give them. */
 export function withNamedOwners<T extends Readings>(
   text: string,
-  found: { readings: T; entries: Placed[] },
+  found: { readings: T; entries: PlacedEntry[] },
   answers: readonly OwnerAnswer[],
-): { readings: T; entries: Placed[] } {
+): { readings: T; entries: PlacedEntry[] } {
   if (answers.length === 0) return found
   const rows = found.entries.map(({ reading }) => reading)
   const byRow = Map.groupBy(

@@ -12,7 +12,7 @@ import {
   withoutLabelled,
 } from '#shared/plan/fields/fields.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
-import { itemOf, NO_CONTEXT } from '../items/items.ts'
+import { itemOf, NO_ITEM_CONTEXT } from '../items/items.ts'
 import { markerLength } from '../items/proseTask.ts'
 import { sentencesIn, type Span, trimSpan } from '../text/clauses.ts'
 import { peopleIn } from '../phrases/people.ts'
@@ -22,12 +22,12 @@ import { parseField } from './values.ts'
 
 export type Readings = { goals: Goal[]; monthly: MonthlyItem[] }
 /** An entry with the range of its own words, the spans of its values, and the tails that follow it. */
-export type Placed = Span & { reading: Reading; spans: FieldSpans; tails: Tail[] }
+export type PlacedEntry = Span & { reading: Reading; spans: FieldSpans; tails: Tail[] }
 
-export const isProse = ({ kind }: Block): boolean => kind !== 'monthlyItem' && kind !== 'cell'
+export const isProseBlock = ({ kind }: Block): boolean => kind !== 'monthlyItem' && kind !== 'cell'
 
 /** The entries of a text that has no fields. */
-export function placeAll(text: string, { goals, monthly }: Readings, inProse: boolean): Placed[] {
+export function placeAll(text: string, { goals, monthly }: Readings, inProse: boolean): PlacedEntry[] {
   const items = inProse ? withLaterSums(text, monthly) : monthly
   return [...(inProse ? withStatedBudgets(text, goals, items) : goals), ...items].map((reading) => ({
     ...quoteSpan(reading),
@@ -65,12 +65,12 @@ export function cutOut(
 }
 
 /** Reads a block without its tails. Offsets refer to the text as written. */
-export function readAround<T extends Readings>(
+export function readAroundTails<T extends Readings>(
   block: Block,
   text: string,
   tails: readonly Tail[],
   read: (block: Block) => T,
-): { readings: T; entries: Placed[] } {
+): { readings: T; entries: PlacedEntry[] } {
   const { rest, kept } = cutOut(
     block,
     tails.flatMap((tail) => cutsOf(text, tail)),
@@ -80,7 +80,7 @@ export function readAround<T extends Readings>(
     start: kept[start] ?? 0,
     end: (kept[end - 1] ?? 0) + 1,
   })
-  const entries = placeAll(rest.text, readings, isProse(block)).map((entry): Placed => {
+  const entries = placeAll(rest.text, readings, isProseBlock(block)).map((entry): PlacedEntry => {
     const { start, end } = asWritten(entry)
     const spans: FieldSpans = {}
     for (const name of FIELD_NAMES) if (entry.spans[name]) spans[name] = entry.spans[name].map(asWritten)
@@ -110,10 +110,14 @@ export function wordsBefore(text: string, tails: readonly Tail[], tail: Tail): S
   return trimSpan(text, { start, end: start + endOfWords(text.slice(start, from + last.end)) })
 }
 
-const isGoal = ({ reading }: Placed): boolean => kindOf(reading) === 'goal'
+const isGoal = ({ reading }: PlacedEntry): boolean => kindOf(reading) === 'goal'
 
 /** 办讲座4场（目标：120人次）: a target makes one goal of its sentence, and its date is no task. */
-function withTargetGoal({ id, kind, text }: Block, entries: readonly Placed[], sentence: Span): Placed[] {
+function withTargetGoal(
+  { id, kind, text }: Block,
+  entries: readonly PlacedEntry[],
+  sentence: Span,
+): PlacedEntry[] {
   const isFirst =
     entries.every(({ end }) => end > sentence.start) && fieldsIn(text.slice(0, sentence.start)).length === 0
   const span = { start: isFirst ? 0 : sentence.start, end: Math.min(sentence.end, endOfWords(text)) }
@@ -138,16 +142,16 @@ function withTargetGoal({ id, kind, text }: Block, entries: readonly Placed[], s
     ...(time && { time }),
     ...(amount && { amount }),
   }
-  const stays = (one: Placed): boolean =>
+  const stays = (one: PlacedEntry): boolean =>
     !inside.includes(one) || ('months' in one.reading && one.reading.months.length === 0)
   return [...entries.filter(stays), { ...span, reading, spans: { ...found?.spans, target: [] }, tails: [] }]
 }
 
 /** 例会（频次：每月三次）: a time makes a task of its sentence, and so does a field of its own. */
-export function labelledItem({ id, text }: Block, sentence: Span): Placed {
+export function labelledItem({ id, text }: Block, sentence: Span): PlacedEntry {
   const start = sentence.start + markerLength(text.slice(sentence.start, sentence.end))
   const quote = text.slice(start, sentence.end)
-  const { end: _end, ...item } = itemOf(quote.replace(/^[一二三四五六七八九十]是/u, ''), NO_CONTEXT)
+  const { end: _end, ...item } = itemOf(quote.replace(/^[一二三四五六七八九十]是/u, ''), NO_ITEM_CONTEXT)
   const reading: MonthlyItem = {
     ...item,
     block: id,
@@ -177,9 +181,9 @@ export function withLabelledEntries(
   block: Block,
   text: string,
   tails: readonly Tail[],
-  found: readonly Placed[],
+  found: readonly PlacedEntry[],
   whole: Readings,
-): Placed[] {
+): PlacedEntry[] {
   let entries = [...found]
   for (const tail of tails) {
     const sentence = wordsBefore(text, tails, tail)

@@ -60,7 +60,7 @@ export function isClock(words: string): boolean {
 }
 
 /** What fields say together. Words that are not understood say nothing. Of two values the first counts. */
-export function valuesOf(
+export function valuesOfFields(
   kind: EntryKind,
   text: string,
   fields: readonly LabelledField[],
@@ -86,7 +86,7 @@ export function valuesOf(
 /** A text's fields, and the values of those that are understood. */
 export function understood(kind: EntryKind, text: string): { fields: LabelledField[]; values: FieldValues } {
   const fields = fieldsIn(text).filter((field) => isFieldOf(kind, text, field))
-  return { fields, values: valuesOf(kind, text, fields).values }
+  return { fields, values: valuesOfFields(kind, text, fields).values }
 }
 
 /** Whether a line is a sentence with labelled fields that make it a goal: a target, or any in a goals section. */

@@ -12,7 +12,7 @@ import {
 } from '#shared/plan/fields/fields.ts'
 import { sentencesIn, type Span } from '../text/clauses.ts'
 import { described, withFields } from './applyFields.ts'
-import { cutOut, labelledItem, type Placed, type Readings } from './placed.ts'
+import { cutOut, labelledItem, type PlacedEntry, type Readings } from './placed.ts'
 import { type FieldSpans, kindOf, overlap, quoteSpan } from './spans.ts'
 import { FIELDS_OF } from './values.ts'
 import { withValues } from './withValues.ts'
@@ -22,10 +22,10 @@ const MAX_SCOPED = 400
 
 /** The last entry of the field's kind that starts before it and reaches its sentence; without one, of the other kind. */
 function holderOf(
-  entries: readonly Placed[],
+  entries: readonly PlacedEntry[],
   { name, scope }: LabelledField,
   sentence: Span,
-): Placed | undefined {
+): PlacedEntry | undefined {
   const near = entries
     .filter((one) => overlap(one, sentence) && FIELDS_OF[kindOf(one.reading)].includes(name))
     .toSorted((a, b) => a.start - b.start)
@@ -35,7 +35,7 @@ function holderOf(
 }
 
 /** Moves an entry from the text without scoped fields to the text as written. */
-function asWritten(entry: Placed, text: string, offsetOf: (at: number) => number): Placed {
+function asWritten(entry: PlacedEntry, text: string, offsetOf: (at: number) => number): PlacedEntry {
   const move = ({ start, end }: Span): Span => ({
     start: offsetOf(start),
     end: end > start ? offsetOf(end - 1) + 1 : offsetOf(start),
@@ -61,7 +61,7 @@ export function withScopedFields<T extends Readings>(
   block: Block,
   context: Parameters<typeof withFields>[1],
   read: (block: Block) => T,
-): { readings: T; entries: Placed[] } {
+): { readings: T; entries: PlacedEntry[] } {
   const fields = fieldsIn(block.text).filter(({ scope }) => scope)
   if (fields.length === 0 || fields.length > MAX_SCOPED) return withFields(block, context, read)
   const { rest, kept } = cutOut(block, fieldDeletions(block.text, fields))
@@ -70,7 +70,7 @@ export function withScopedFields<T extends Readings>(
   const text = block.text + context.below
   const tails = tailsIn(text)
   const inRest = (offset: number): number => kept.findLastIndex((at) => at < offset) + 1
-  const taken = new Map<Placed, LabelledField[]>()
+  const taken = new Map<PlacedEntry, LabelledField[]>()
   for (const field of fields.filter(({ from, to }) => from < to)) {
     const end = inRest(field.start)
     // A semicolon between the fields of a bracket ends no sentence.
@@ -91,7 +91,7 @@ export function withScopedFields<T extends Readings>(
 
   const source = { text, tails, months: block.months ?? [], context }
   const offsetOf = (at: number): number => kept[at] ?? at + block.text.length - rest.text.length
-  const entries = found.map((one): Placed => {
+  const entries = found.map((one): PlacedEntry => {
     const moved = asWritten(one, text, offsetOf)
     const own = taken.get(one) ?? []
     const places = [...moved.tails, ...own.map(({ start, to }) => ({ start, end: to }))]

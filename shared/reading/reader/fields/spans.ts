@@ -8,7 +8,7 @@ import type { Span } from '../text/clauses.ts'
 import { peopleSpans } from '../phrases/people.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { frequenciesIn } from '../phrases/recurrence.ts'
-import { sumsIn } from '../values/proseSums.ts'
+import { sumsInProse } from '../values/proseSums.ts'
 import { namesIn } from '../values/people.ts'
 import { quantitiesIn } from '../goals/quantities.ts'
 import { timesIn } from '../phrases/times.ts'
@@ -49,7 +49,7 @@ export const PHRASES: Record<FieldName, (text: string) => readonly Span[]> = {
   frequency: frequenciesIn,
   status: (text) => matchesOf(toSimplified(text), EVERY_PENDING),
   owners: (text) => Object.values(peopleSpans(text)).flat(),
-  budget: sumsIn,
+  budget: sumsInProse,
 }
 
 /** Whether a phrase is the one that gave a reading its value. */

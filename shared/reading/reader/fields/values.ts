@@ -1,7 +1,7 @@
 /** What the words of a field mean. Each parser takes one value, and gives null if it does not understand it. */
 import type { FieldName } from '#shared/plan/fields/fields.ts'
 import type { Amount, Deadline, Goal, MonthlyItem } from '#shared/plan/plan.ts'
-import { isPending } from '../items/items.ts'
+import { saysPending } from '../items/items.ts'
 import { lostDashDoubt } from '../phrases/amounts.ts'
 import { figuresIn } from '../values/figures.ts'
 import { toSimplified } from '../text/toSimplified.ts'
@@ -58,7 +58,7 @@ const PARSERS: Record<
     const recurrence = isGoal ? null : parseFrequency(words)
     return recurrence && { recurrence }
   },
-  status: (words, isGoal) => (!isGoal && isPending(words) ? { pending: true } : null),
+  status: (words, isGoal) => (!isGoal && saysPending(words) ? { pending: true } : null),
   owners: (words) => (namesIn(words).length > 0 ? { owners: namesIn(words) } : null),
   budget: (words) => {
     const amount = parseMoney(words)
@@ -86,7 +86,11 @@ export const emptyField = (kind: EntryKind, name: FieldName): FieldValues =>
   })[name]
 
 /** The values of one field in a reading. */
-export function valuesIn(kind: EntryKind, name: FieldName, reading: FieldValues | undefined): FieldValues {
+export function fieldValuesIn(
+  kind: EntryKind,
+  name: FieldName,
+  reading: FieldValues | undefined,
+): FieldValues {
   const empty = Object.entries(emptyField(kind, name))
   return Object.fromEntries(empty.map(([key, none]) => [key, reading?.[key as keyof FieldValues] ?? none]))
 }

@@ -1,14 +1,14 @@
 /** Gives an entry the values of its labelled fields, in place of what the rules found. */
-import { isBlank, type LabelledField, type Tail } from '#shared/plan/fields/fields.ts'
+import { isBlankValue, type LabelledField, type Tail } from '#shared/plan/fields/fields.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
-import { isPending } from '../items/items.ts'
+import { saysPending } from '../items/items.ts'
 import type { Span } from '../text/clauses.ts'
 import { peopleSpans } from '../phrases/people.ts'
 import { namesIn } from '../values/people.ts'
 import type { TimeConventions } from '../values/time.ts'
 import { doubtedField } from './doubts.ts'
-import type { Placed } from './placed.ts'
-import { isClock, valuesOf } from './readFields.ts'
+import type { PlacedEntry } from './placed.ts'
+import { isClock, valuesOfFields } from './readFields.ts'
 import { type FieldSpans, kindOf, overlap, wordsAt } from './spans.ts'
 import { emptyField, type FieldValues } from './values.ts'
 
@@ -41,7 +41,7 @@ function timeOf({ time }: MonthlyItem, values: FieldValues, clock: string | unde
   return clock ? [day, clock].filter(Boolean).join(' ') : (day ?? hour)
 }
 
-export function withValues(entry: Placed, all: readonly LabelledField[], source: Source): Placed {
+export function withValues(entry: PlacedEntry, all: readonly LabelledField[], source: Source): PlacedEntry {
   const { text } = source
   const { reading } = entry
   const kind = kindOf(reading)
@@ -51,7 +51,7 @@ export function withValues(entry: Placed, all: readonly LabelledField[], source:
     ({ name, from, to }) => kind !== 'goal' && !isScoped && name === 'due' && isClock(text.slice(from, to)),
   )
   const fields = all.filter((field) => field !== clock)
-  const said = valuesOf(kind, text, fields, source.context)
+  const said = valuesOfFields(kind, text, fields, source.context)
   const labelled: FieldSpans = {}
   const values: FieldValues = {}
   for (const { name, start, from, to } of fields) {
@@ -77,7 +77,7 @@ export function withValues(entry: Placed, all: readonly LabelledField[], source:
 
   // 8日 leaves an item in its month, and words such as 学期末 leave it under its heading.
   const keepsMonths = !labelled.due || (values.time ?? values.part) !== null
-  const isUndated = isScoped && labelled.due !== undefined && isBlank(wordsAt(text, labelled.due))
+  const isUndated = isScoped && labelled.due !== undefined && isBlankValue(wordsAt(text, labelled.due))
   const item: MonthlyItem = {
     ...reading,
     ...values,
@@ -87,7 +87,7 @@ export function withValues(entry: Placed, all: readonly LabelledField[], source:
     owners,
     pending: isScoped
       ? (values.pending ?? reading.pending)
-      : reading.pending || entry.tails.some(({ start, end }) => isPending(text.slice(start, end))),
+      : reading.pending || entry.tails.some(({ start, end }) => saysPending(text.slice(start, end))),
     doubt,
   }
   return { ...entry, spans, reading: item }

@@ -1,9 +1,9 @@
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { narrow, valueOf } from '#shared/plan/numbering/numerals.ts'
+import { narrow, numeralValue } from '#shared/plan/numbering/numerals.ts'
 import { oneOf, pattern, words } from '../text/patterns.ts'
 import { englishDate } from '../phrases/english.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { FULL_YEAR, MINGUO_OFFSET, twoDigits, yearOf } from '../values/time/years.ts'
+import { FULL_YEAR, MINGUO_OFFSET, twoDigits, yearOfDigits } from '../values/time/years.ts'
 
 /** A plan's title and signing date. Its period is read in period.ts and its organisation in organisation.ts. */
 
@@ -48,10 +48,10 @@ export function signedOnIn(lines: readonly string[]): string | null {
       if (english !== null) return english
       continue
     }
-    const written = yearOf(match[1].replace(/^民国/u, ''))
+    const written = yearOfDigits(match[1].replace(/^民国/u, ''))
     const year = written === null || written > MAX_MINGUO_YEAR ? written : written + MINGUO_OFFSET
-    const month = match[2] === '元' ? 1 : valueOf(match[2])
-    const day = match[3] === undefined ? null : valueOf(match[3])
+    const month = match[2] === '元' ? 1 : numeralValue(match[2])
+    const day = match[3] === undefined ? null : numeralValue(match[3])
     if (year === null || month === null || month < 1 || month > 12) continue
     return `${year}-${twoDigits(month)}${day === null || day > 31 ? '' : `-${twoDigits(day)}`}`
   }
@@ -63,7 +63,7 @@ export function signedOnIn(lines: readonly string[]): string | null {
  * the title (工作方案 / 某工会 / 2026年2月18日).
  */
 export function issuedOn(title: string | null, lines: readonly string[]): string | null {
-  const at = lines.findIndex((line) => titleOf(line) === title)
+  const at = lines.findIndex((line) => cleanedTitle(line) === title)
   const letter = lines.slice(0, at)
   if (letter.some((line) => /印[发發]/u.test(line))) return signedOnIn(letter)
   const [name = '', date = ''] = at < 0 ? [] : lines.slice(at + 1, at + 3)
@@ -88,7 +88,7 @@ const PAGE_NUMBER = /_第\s?\d{1,3}\s?页$/u
 const TRAILING_DATE = /\s+\d{2,4}(?:[、.\-/年]\d{1,2}[、.\-/月]\d{1,2}[日號号]?|[.年](?:1[0-2]|0?[1-9])月?)$/u
 
 /** A title on one line, without sample numbers (篇二, 第一篇：), book title marks, page number and date. */
-export function titleOf(lines: string): string {
+export function cleanedTitle(lines: string): string {
   const line = lines.includes('\n')
     ? lines
         .split('\n')

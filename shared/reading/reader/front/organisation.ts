@@ -2,7 +2,7 @@ import type { Section } from '#shared/plan/plan.ts'
 import { pattern, words } from '../text/patterns.ts'
 import { asWritten, toSimplified } from '../text/toSimplified.ts'
 import { FULL_YEAR, YEAR } from '../values/time/years.ts'
-import { signedOnIn, titleOf } from './front.ts'
+import { signedOnIn, cleanedTitle } from './front.ts'
 import { ENGLISH_PLAN_NOUNS } from './sections.ts'
 
 /** Finds the organisation that a plan belongs to. */
@@ -38,7 +38,7 @@ const asOrganisation = (name: string | undefined): string | null =>
 
 /** The organisation that starts a title, after any leading period. */
 function ofTitle(line: string): string | null {
-  const bare = titleOf(toSimplified(line))
+  const bare = cleanedTitle(toSimplified(line))
     .replace(LEADING_PERIOD, '')
     .replace(/^(?:附件?[:：]?|关于(?!.*通知))/u, '')
   const prefix = NAME_IN_TITLE.exec(bare)?.[1]
@@ -85,7 +85,7 @@ function aboveTitle(title: string, lines: readonly string[]): string | null {
   const first = lines.slice(0, 6).map((line) => line.trim())
   const number = first.findIndex((line) => DOCUMENT_NUMBER.test(line))
   if (number > 0) return asOrganisation((first[number - 1] ?? '').replace(/文件$/u, ''))
-  const above = first[first.findIndex((line) => titleOf(line) === title) - 1] ?? ''
+  const above = first[first.findIndex((line) => cleanedTitle(line) === title) - 1] ?? ''
   if (above.length > 60) return null
   return ENGLISH_BODY.test(above) && above !== title ? above : (asOrganisation(above) ?? ofTitle(above))
 }
@@ -94,7 +94,7 @@ function aboveTitle(title: string, lines: readonly string[]): string | null {
 const belowTitle = (title: string, lines: readonly string[]): string | null =>
   asOrganisation(
     /^[（(]?([^（）()，,。；;：:、\s]{4,40})[）)]?$/u.exec(
-      lines[lines.findIndex((line) => titleOf(line) === title) + 1]?.trim() ?? '',
+      lines[lines.findIndex((line) => cleanedTitle(line) === title) + 1]?.trim() ?? '',
     )?.[1],
   )
 

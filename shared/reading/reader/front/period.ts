@@ -7,10 +7,10 @@ import type { Month, MonthlyItem, Period } from '#shared/plan/plan.ts'
 import { pattern, words } from '../text/patterns.ts'
 import { asWritten, toSimplified } from '../text/toSimplified.ts'
 import { FULL_YEAR, twoDigits, YEAR, yearsInDigits } from '../values/time/years.ts'
-import { isCollectionTitle, titleOf } from './front.ts'
+import { isCollectionTitle, cleanedTitle } from './front.ts'
 import { explicitPeriod, periodOfLine, SPLIT_YEAR, yearPeriod } from './periodOfLine.ts'
 import type { Schedule, StatedPeriod } from './schoolYears.ts'
-import { isFutureHeading, isTitle, namesWork, REPORT_AND_PLAN } from './sections.ts'
+import { isFutureHeading, isTitle, headingNamesWork, REPORT_AND_PLAN } from './sections.ts'
 
 /** Not the number in a name: Local 2010. */
 const ENGLISH_YEAR = /(?<!\b(?:Local|Branch|Lodge|Unit|No\.?|#) ?)\b((?:19|20)\d\d)\b(?!\s?[-–/])/u
@@ -61,7 +61,7 @@ export function periodUnder(
   lines: readonly string[],
   schedule: Schedule,
 ): Period | null {
-  const at = lines.slice(0, 10).findIndex((line) => titleOf(line) === title)
+  const at = lines.slice(0, 10).findIndex((line) => cleanedTitle(line) === title)
   const ranges = at < 0 ? [] : lines.slice(at + 1, at + 3).flatMap((line) => rangeOfLine(line) ?? [])
   const isPeriod = ({ period, isSure, isAside }: (typeof ranges)[number]): boolean =>
     isSure || ((isAside || schedule.isOrdered) && covers(period, schedule))
@@ -97,7 +97,7 @@ export const datesOneEvent = memoizeWeak(({ kind, level, text }: Block): boolean
   if (number === undefined || text.length > MAX_TIME_LENGTH || /[，。；]/u.test(text)) return false
   const words = toSimplified(text.slice(number))
   const name = words.replace(EVENT_YEAR, '')
-  if (name === words || !namesWork(name) || isTitle(words) || isFutureHeading(words)) return false
+  if (name === words || !headingNamesWork(name) || isTitle(words) || isFutureHeading(words)) return false
   return !/工作|任务/u.test(name) && explicitPeriod(words) === null
 })
 

@@ -1,7 +1,14 @@
 /** Reads the period that one line states: 2026年, 2025—2026学年第一学期, 2026年1—6月. */
 import { oneOf, pattern } from '../text/patterns.ts'
 import { englishPeriod } from '../phrases/english.ts'
-import { FULL_YEAR, MINGUO_OFFSET, minguoInDigits, twoDigits, YEAR, yearOf } from '../values/time/years.ts'
+import {
+  FULL_YEAR,
+  MINGUO_OFFSET,
+  minguoInDigits,
+  twoDigits,
+  YEAR,
+  yearOfDigits,
+} from '../values/time/years.ts'
 import {
   FIRST_AUTUMN_MONTH,
   periodFromMonths,
@@ -126,7 +133,7 @@ export function periodOfLine(line: string, isTitle: boolean, schedule: Schedule)
   }
   const calendar = CALENDAR_YEAR.exec(line)
   if (calendar?.[1] === undefined) return null
-  const year = /^\d{4}$/u.test(calendar[1]) ? Number(calendar[1]) : yearOf(calendar[1])
+  const year = /^\d{4}$/u.test(calendar[1]) ? Number(calendar[1]) : yearOfDigits(calendar[1])
   // 2026年机关工会下半年计划
   const half = calendar[2] ?? calendar[3] ?? (isTitle ? /[上下]半年/u.exec(line)?.[0] : undefined)
   if (year === null || year < 1900) return { from: null, to: null, text: calendar[0] }

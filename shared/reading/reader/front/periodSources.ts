@@ -3,7 +3,7 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import { narrow } from '#shared/plan/numbering/numerals.ts'
 import type { StoredPeriod } from '#shared/plan/blocks/storedPeriod.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { titleOf } from './front.ts'
+import { cleanedTitle } from './front.ts'
 import { isPeriodLine } from './period.ts'
 import { explicitPeriod } from './periodOfLine.ts'
 
@@ -22,7 +22,7 @@ export function periodSources(
   title: string | null,
   blocks: readonly Block[],
 ): (block: Block) => boolean {
-  const titleAt = blocks.findIndex(({ text }) => titleOf(text) === title)
+  const titleAt = blocks.findIndex(({ text }) => cleanedTitle(text) === title)
   return (block) => {
     const [at, line] = [blocks.indexOf(block), plain(block)]
     if (at === titleAt || stored.lines?.includes(block.id)) return true

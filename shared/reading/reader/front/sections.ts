@@ -5,7 +5,7 @@ import { trimTrailing } from '../text/clauses.ts'
 import { datesIn } from '../phrases/dates.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { FULL_YEAR } from '../values/time/years.ts'
-import { titleOf } from './front.ts'
+import { cleanedTitle } from './front.ts'
 
 /** Classifies headings and titles. */
 
@@ -63,7 +63,7 @@ export const isStage = (heading: string): boolean =>
 
 const GENERIC_HEADING = pattern`^${words`主要 重点 具体 基本 工作 活动 任务 内容 措施 概况 信息 形式 方式 详情 地点 [及和与]`}+[：:]?$`
 /** A heading that names its own work, not a standard section: 开展义诊活动, 亲子烘焙课堂. */
-export const namesWork = memoize(
+export const headingNamesWork = memoize(
   (heading): boolean => sectionKind(heading) === 'measures' && !GENERIC_HEADING.test(toSimplified(heading)),
 )
 
@@ -101,7 +101,7 @@ const FUTURE_WORD = /计划|打算|思路|下一步|明年|今后|来年|设想|
 /** Whether a title or heading announces a report (工作总结), whose figures and dates are not commitments. */
 export const isReportHeading = memoize(
   (heading): boolean =>
-    REPORT_WORD.test(trimTrailing(titleOf(toSimplified(heading)), '：:。')) &&
+    REPORT_WORD.test(trimTrailing(cleanedTitle(toSimplified(heading)), '：:。')) &&
     !FUTURE_WORD.test(toSimplified(heading)),
 )
 const ENDS_IN_REPORT = /(?:总结|汇报|报告|材料|述职|数据)[：:。]?$/u
@@ -190,7 +190,7 @@ const withoutPeriod = (line: string): string => {
 /** Whether a line can be a plan's title: short, ending in 计划 or similar, and not a sentence or site navigation. */
 export function isTitle(line: string): boolean {
   // Lakeside Club: events calendar 2026.
-  const bare = withoutPeriod(titleOf(toSimplified(line))).replace(
+  const bare = withoutPeriod(cleanedTitle(toSimplified(line))).replace(
     /^[A-Z][A-Za-z’' &-]{3,60}: (?=[a-zA-Z])/u,
     '',
   )

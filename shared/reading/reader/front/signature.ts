@@ -4,7 +4,7 @@ import { pattern, withFlags, words } from '../text/patterns.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { announcesTime, signedOnIn } from './front.ts'
 
-export const MAX_LINE = 40
+export const MAX_SIGNATURE_LINE = 40
 /** A document may be issued jointly. */
 const MAX_ISSUERS = 3
 
@@ -23,7 +23,9 @@ const SIGNATORY = /^(?:工会)?(?:主席|制[定订]人|起草人)[：:]\s*\p{Sc
 const BACK_MATTER = /^(?:附|抄[送报]|主题词|[（(]|annex|appendix)/iu
 
 const shortLine = (block: Block | undefined): string =>
-  block?.kind === 'paragraph' && block.text.trim().length <= MAX_LINE ? toSimplified(block.text.trim()) : ''
+  block?.kind === 'paragraph' && block.text.trim().length <= MAX_SIGNATURE_LINE
+    ? toSimplified(block.text.trim())
+    : ''
 export const isIssuer = (line: string): boolean =>
   SIGNATORY.test(line) || (ISSUER.test(line) && !PROSE.test(line))
 const isDate = (line: string): boolean =>

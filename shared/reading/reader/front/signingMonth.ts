@@ -2,7 +2,7 @@
 import { narrow } from '#shared/plan/numbering/numerals.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { isIssuer, MAX_LINE } from './signature.ts'
+import { isIssuer, MAX_SIGNATURE_LINE } from './signature.ts'
 
 const YEAR_AND_MONTH = /^[\d二〇○零一三四五六七八九]{4}\s?年\s?[\d一二三四五六七八九十]{1,2}\s?月$/u
 
@@ -14,5 +14,5 @@ export function signingMonthLine(lines: readonly string[]): number {
   if (line === undefined || other !== undefined) return -1
   const above = lines.slice(0, line).findLast((text) => text !== '') ?? ''
   const hasMoreMonths = lines.slice(line + 1).some((text) => monthHeadingOf(text) !== null)
-  return above.length <= MAX_LINE && isIssuer(toSimplified(above)) && !hasMoreMonths ? line : -1
+  return above.length <= MAX_SIGNATURE_LINE && isIssuer(toSimplified(above)) && !hasMoreMonths ? line : -1
 }

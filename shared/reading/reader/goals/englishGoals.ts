@@ -50,9 +50,9 @@ const COMMITMENT_VERBS = words`
   maintain keep goal objective secure attend send plant provide launch establish create meet aim
   target ensure buy start answer found form pay give win read write review settle resolve inspect cover renew
   elect donate distribute produce arrange install generate obtain fund retain sponsor`
-export const COMMITMENT = withFlags('i', pattern`\b${[COMMITMENT_VERBS, 'set up']}(?:s|ed|ing)?\b`)
+export const ENGLISH_COMMITMENT = withFlags('i', pattern`\b${[COMMITMENT_VERBS, 'set up']}(?:s|ed|ing)?\b`)
 /** Hold one open day. Elsewhere "one" is an article or a pronoun. */
-const COUNTS_ONE = withFlags('i', pattern`${COMMITMENT} $`)
+const COUNTS_ONE = withFlags('i', pattern`${ENGLISH_COMMITMENT} $`)
 const LABELS = words`article section page room no\. grade week day phase step part item level`
 const LABEL_BEFORE = withFlags('i', pattern`\b${[LABELS, words`goal objective figure table term year`]} ?$`)
 const ZERO = withFlags(
@@ -99,7 +99,7 @@ const CONTEXT = 120
 /** The figures of an English clause that are goals. In a goals section no verb of commitment is needed. */
 export function englishFigures(clause: string, inGoals = false): Figure[] {
   const found: Figure[] = timesAYear(clause)
-  if (!inGoals && !COMMITMENT.test(clause) && !BOUNDED.test(clause)) return found
+  if (!inGoals && !ENGLISH_COMMITMENT.test(clause) && !BOUNDED.test(clause)) return found
   const outline = Array.from(clause.matchAll(OUTLINE_NUMBER), ({ 0: number, index: start }) => ({
     start,
     end: start + number.length,

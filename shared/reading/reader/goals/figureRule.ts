@@ -16,7 +16,12 @@ export type FigureContext = {
 /** A test checks that each rule is the first of its list to match its `example`. */
 export type FigureRule = { name: string; example: string; matches: (context: FigureContext) => boolean }
 
-export function contextOf(figure: Figure, clause: string, rest: string, intended: boolean): FigureContext {
+export function figureContextOf(
+  figure: Figure,
+  clause: string,
+  rest: string,
+  intended: boolean,
+): FigureContext {
   const [before, after] = [clause.slice(0, figure.start), clause.slice(figure.end)]
   return { figure, unit: figure.unit ?? '', before, after, clause, rest, intended }
 }

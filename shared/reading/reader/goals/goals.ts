@@ -60,7 +60,7 @@ const MAX_CONTEXT_LENGTH = 300
 const MAX_CLAUSES_AHEAD = 12
 
 /** The clauses of a sentence. Brackets that hold a figure count as a clause: 培训骨干（不少于30人）. */
-function splitClauses(sentence: string): Span[] {
+function goalClausesOf(sentence: string): Span[] {
   if (!/[（()）]/u.test(sentence)) return clausesOf(sentence, 'comma')
   return clausesOf(
     sentence.replace(
@@ -137,7 +137,7 @@ function goalsOfSentence(
 ): GoalReading[] {
   const sentence = masked.slice(span.start, span.end)
   const isEnglish = !/\p{Script=Han}/u.test(sentence)
-  const clauses = splitClauses(sentence)
+  const clauses = goalClausesOf(sentence)
   const textOf = (part: Span | undefined): string => sentence.slice(part?.start ?? 0, part?.end ?? 0)
   // A month before 前 is a deadline, not the date of an event.
   const dates = datesIn(sentence).filter(({ end }) => !/^[^，,。；;]{0,3}前/u.test(sentence.slice(end)))

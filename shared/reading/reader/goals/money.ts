@@ -5,7 +5,7 @@ import { COMES_IN, isQualified } from '../phrases/spending.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import type { Figure } from '../values/figures.ts'
 import { RELATIVE } from '../values/freeWords.ts'
-import { sumsIn } from '../values/proseSums.ts'
+import { sumsInProse } from '../values/proseSums.ts'
 import { isUnbounded } from './figureRule.ts'
 
 /** Planned spending is a budget, not a goal. */
@@ -35,7 +35,8 @@ const REACHES = /[达到至]\d|\b(?:reach|to \p{Sc})/iu
 
 /** 五一发放每名会员200元的慰问品: the figure is the price of each gift, and no target. */
 export const isPriceOfEach = memoizeWeak(({ quote, value, comparator }: Goal): boolean => {
-  const sum = comparator === '>=' ? undefined : sumsIn(quote).find(({ amount }) => amount.value === value)
+  const sum =
+    comparator === '>=' ? undefined : sumsInProse(quote).find(({ amount }) => amount.value === value)
   if (sum === undefined) return false
   const text = toSimplified(quote)
   if (COMES_IN.test(text) || REACHES.test(text) || RELATIVE.test(text.slice(0, sum.start))) return false

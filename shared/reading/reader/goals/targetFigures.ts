@@ -2,7 +2,7 @@ import { datesIn } from '../phrases/dates.ts'
 import { bareFigures, BOUND_SUFFIX, comparatorOf, type Figure, figuresIn } from '../values/figures.ts'
 import { repetitionIn } from '../phrases/recurrence.ts'
 import { exclusionOf } from './exclusions.ts'
-import { contextOf, type FigureContext } from './figureRule.ts'
+import { figureContextOf, type FigureContext } from './figureRule.ts'
 import { COMMITMENT } from './goalWords.ts'
 import { targetOf } from './targets.ts'
 
@@ -95,6 +95,6 @@ export function targetFigures(clause: string, rest: string, intended: boolean, i
       !countsRecipients(figure, figures[1], clause) &&
       !isInDate(figure) &&
       !isScheduledEvent(figure) &&
-      isGoal(contextOf(figure, clause, rest, intended)),
+      isGoal(figureContextOf(figure, clause, rest, intended)),
   )
 }

@@ -112,7 +112,7 @@ const COUNTS: FigureRule[] = [
 ]
 
 /** Reasons why a figure is a goal, unless an exclusion applies. Those for its kind of unit are tried in order. */
-export const TARGETS = [...new Set([...MEASURES, ...PERCENTAGES, ...COUNTS])]
+export const TARGET_RULES = [...new Set([...MEASURES, ...PERCENTAGES, ...COUNTS])]
 
 /** The name of the first rule that accepts a figure; null if none does. */
 export function targetOf(context: FigureContext): string | null {

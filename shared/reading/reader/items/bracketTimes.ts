@@ -2,9 +2,16 @@
 import { oneOf, pattern, words } from '../text/patterns.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { isPending, itemOf, type ItemReading, NO_CONTEXT, trimTask, withoutLeadingMonth } from './items.ts'
+import {
+  saysPending,
+  itemOf,
+  type ItemReading,
+  NO_ITEM_CONTEXT,
+  trimTask,
+  withoutLeadingMonth,
+} from './items.ts'
 import { markerLength, withoutTime } from './proseTask.ts'
-import { namesWork } from './workWords.ts'
+import { soundsLikeWork } from './workWords.ts'
 
 /** （责任人：王红）: a text that is one pair of brackets. */
 export const ONLY_BRACKETS = /^[（(][^（）()]*[）)]$/u
@@ -38,7 +45,7 @@ export function bracketedDateItems(sentence: string, brackets: string): ItemRead
   const innerTask = withoutLeadingMonth(inner).replace(/^[以之]?前/u, '')
   const hasOwnTask = phrase.start === 0 && innerTask.length >= MIN_TASK_IN_BRACKETS
   const task = hasOwnTask ? innerTask : trimTask(withoutTime(sentence))
-  const pending = isPending(`${sentence}${brackets}`)
+  const pending = saysPending(`${sentence}${brackets}`)
   return [{ ...itemOf(sentence, { months, part }), months, part, task, pending }]
 }
 
@@ -73,7 +80,9 @@ function withoutDate(text: string): string {
 /** 计划于6月中旬进行, It will be held in June: whether a sentence says when, and leaves the task to the one before. */
 export function isDateSentence(text: string): boolean {
   const rest = withoutDate(text)
-  return ONLY_SCHEDULES.test(rest) || (HAS_NO_OBJECT.test(rest) && !namesWork(rest.replace(BEFORE_DATE, ' ')))
+  return (
+    ONLY_SCHEDULES.test(rest) || (HAS_NO_OBJECT.test(rest) && !soundsLikeWork(rest.replace(BEFORE_DATE, ' ')))
+  )
 }
 const BEFORE_DATE = pattern`${SCHEDULING}{0,6}\|`
 
@@ -90,7 +99,7 @@ export function hasSameSubject(sentence: string, dating: string): boolean {
 
 /** The item of a sentence and of such a one after it. `both` is the text that they span. */
 export function itemDatedBy(both: string, sentence: string, dating: string): ItemReading {
-  const { months, part, time } = itemOf(dating, NO_CONTEXT)
+  const { months, part, time } = itemOf(dating, NO_ITEM_CONTEXT)
   return {
     ...itemOf(both, { months, part }),
     months,

@@ -1,5 +1,5 @@
 /** Divides a sentence into one task for each of its times. */
-import { matchesAny, patternRule, type Rule } from '../text/namedRule.ts'
+import { matchesAny, patternRule, type NamedRule } from '../text/namedRule.ts'
 import { pattern, words } from '../text/patterns.ts'
 import type { Span } from '../text/clauses.ts'
 import { isDeadlineOnly } from '../phrases/deadlines.ts'
@@ -7,19 +7,19 @@ import { peopleIn } from '../phrases/people.ts'
 import { repetitionIn } from '../phrases/recurrence.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { CROSS_REFERENCE } from './bracketTimes.ts'
-import { itemOf, type ItemReading, NO_CONTEXT, ONCE_EACH, trimTask } from './items.ts'
+import { itemOf, type ItemReading, NO_ITEM_CONTEXT, ONCE_EACH, trimTask } from './items.ts'
 import { clausesAtTimes, MAX_TASK_CLAUSES, MIN_TASK_LENGTH, taskEndClause, withoutTime } from './proseTask.ts'
 import { RATE_TARGET, SCHEDULING_CLAUSE } from './recurringWork.ts'
 import { isNewDateOnly } from './rescheduled.ts'
-import type { Time } from './timeLists.ts'
+import type { TimeInSentence } from './timeLists.ts'
 
 /** A sentence with more times is a list of dates, not of tasks. */
 export const MAX_TIMES = 24
 /** A longer range of months is the plan's period, not a task's date. */
-export const MAX_MONTHS = 10
+export const MAX_TASK_MONTHS = 10
 
 /** Dated clauses, without their date, that rely on earlier clauses to name the task. */
-export const DATE_ONLY_CLAUSES: readonly Rule<string>[] = [
+export const DATE_ONLY_CLAUSES: readonly NamedRule<string>[] = [
   { name: 'deadline', example: '投入使用', matches: (text) => isDeadlineOnly(toSimplified(text)) },
   { name: 'scheduling', example: '定在8月', matches: (text) => SCHEDULING_CLAUSE.test(toSimplified(text)) },
   { name: 'new date', example: '推迟到6月', matches: (text) => isNewDateOnly(toSimplified(text)) },
@@ -38,7 +38,7 @@ const ONLY_TIME_WORDS = pattern`^${TIME_WORDS}+$`
 const MAX_TIME_LENGTH = 24
 
 /** What is left of a dated clause when it is not a task. The input is in Simplified characters. */
-export const NON_TASKS: readonly Rule<string>[] = [
+export const NON_TASKS: readonly NamedRule<string>[] = [
   { name: 'too short', example: '起', matches: (task) => task.length < 2 },
   {
     name: 'more of the time',
@@ -67,12 +67,14 @@ const UNCLOSED_BRACKET = /^([^（(]{4,})[（(][^（）()]*$/u
 const NAMES_THE_DAY = /^[是为].{2,14}[日节]$/u
 
 /** One item for each time in a sentence. */
-export function datedItems(sentence: string, times: readonly Time[]): ItemReading[] {
+export function datedItems(sentence: string, times: readonly TimeInSentence[]): ItemReading[] {
   if (times.length > MAX_TIMES) return []
   // 4月、9月各组织一次义诊 is one item, unless another time follows.
   const onceEach = ONCE_EACH.exec(toSimplified(sentence))?.index ?? -1
   if (times.length > 1 && times.every(({ start }) => start < onceEach))
-    return [{ ...itemOf(sentence, NO_CONTEXT), months: [...new Set(times.flatMap(({ months }) => months))] }]
+    return [
+      { ...itemOf(sentence, NO_ITEM_CONTEXT), months: [...new Set(times.flatMap(({ months }) => months))] },
+    ]
   const clauses = clausesAtTimes(sentence, times)
   const clauseAt = (offset: number): number => clauses.findIndex((clause) => offset < clause.end)
   const clauseText = (at: number): string => sentence.slice(clauses[at]?.start ?? 0, clauses[at]?.end)
@@ -112,7 +114,7 @@ export function datedItems(sentence: string, times: readonly Time[]): ItemReadin
         .replace(CROSS_REFERENCE, '')
         .replace(UNCLOSED_BRACKET, '$1'),
     )
-    if (time.months.length > MAX_MONTHS || matchesAny(NON_TASKS, toSimplified(task))) return []
+    if (time.months.length > MAX_TASK_MONTHS || matchesAny(NON_TASKS, toSimplified(task))) return []
     const context = { months: time.months, part: time.part }
     const item = itemOf(sentence.slice(start, end), context)
     // An amount or 待定 can come after the task's own clauses.

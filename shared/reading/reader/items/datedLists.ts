@@ -8,18 +8,18 @@ import { sectionKind } from '../front/sections.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { isDetailLine } from '../phrases/details.ts'
 import { NO_MONTHS } from './readerState.ts'
-import { MAX_MONTHS } from './datedItems.ts'
+import { MAX_TASK_MONTHS } from './datedItems.ts'
 import { markerLength } from './proseTask.ts'
-import { isListLine } from './routine.ts'
-import { BULLET } from './schedule.ts'
+import { startsWithListMarker } from './routine.ts'
+import { LEADING_BULLET } from './schedule.ts'
 import { futureStart } from './tense.ts'
 import { isAction } from './workWords.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { parseTime, type Time } from '../values/time.ts'
+import { parseTime, type TimeValue } from '../values/time.ts'
 
 const MAX_LABEL = 80
 
-const timeAlone = (line: string): Time | null =>
+const timeAlone = (line: string): TimeValue | null =>
   parseTime(
     withoutScoped(line)
       .slice(markerLength(line))
@@ -45,11 +45,12 @@ export const monthsOfLabel = memoize((text): readonly number[] => {
   // 举办运动会（10月） is the work itself, and its list gives details.
   if (isDay || (months.length === 1 && isAction(before)) || futureStart(toSimplified(text)) !== 0)
     return NO_MONTHS
-  return isSetOff && isName && months.length <= MAX_MONTHS ? months : NO_MONTHS
+  return isSetOff && isName && months.length <= MAX_TASK_MONTHS ? months : NO_MONTHS
 })
 
 /** The kind of a line's marker: a number's level, or 5 for a bullet; 0 for none. */
-export const listDepth = (text: string): number => typedNumber(text)?.level ?? (BULLET.test(text) ? 5 : 0)
+export const listDepth = (text: string): number =>
+  typedNumber(text)?.level ?? (LEADING_BULLET.test(text) ? 5 : 0)
 
 /** A day with its year, right under the title, says when the plan was made. */
 const isDateline = (blocks: readonly Block[], index: number): boolean =>
@@ -61,7 +62,7 @@ export function monthsOfList(blocks: readonly Block[], index: number): readonly 
   if (!head || !next || head.text.length > MAX_LABEL || !(head.level || head.kind === 'paragraph'))
     return NO_MONTHS
   // Under a heading, a line of introduction or a subheading may come first.
-  const mayLead = head.level && (next.level ?? 5) > head.level && !isListLine(next.text)
+  const mayLead = head.level && (next.level ?? 5) > head.level && !startsWithListMarker(next.text)
   const entry = mayLead ? second : next
   if (entry?.kind !== 'paragraph' || listDepth(entry.text) <= listDepth(head.text)) return NO_MONTHS
   const words = entry.text.slice(markerLength(entry.text))

@@ -1,7 +1,7 @@
 /** The meeting that a plan's head names and dates is the one that drew it up, and no work of the plan. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import { isListLine } from './routine.ts'
+import { startsWithListMarker } from './routine.ts'
 import { INTENTION } from './tense.ts'
 import { isAction } from './workWords.ts'
 import { toSimplified } from '../text/toSimplified.ts'
@@ -14,7 +14,7 @@ const STILL_TO_COME = /\b(?:next|will|hold)\b|下次/iu
 const DATES_DOCUMENT = /\d{4}|(?:制[定订]|通过)[)）]?$/u
 
 const isHeadLine = ({ kind, level, text }: Block): boolean =>
-  level === 0 || (kind === 'paragraph' && text.length <= MAX_LINE && !isListLine(text))
+  level === 0 || (kind === 'paragraph' && text.length <= MAX_LINE && !startsWithListMarker(text))
 
 /** The first item, if it is such a meeting: the only date above the plan's body, and before all of its work. */
 export function drawnUpAt([first, ...work]: readonly MonthlyItem[], blocks: readonly Block[]): MonthlyItem[] {

@@ -6,7 +6,7 @@ import { POSSESSIVE } from '../phrases/english.ts'
 import { timesIn } from '../phrases/times.ts'
 import { ENGLISH_QUARTER } from '../values/time/yearParts.ts'
 import { repetitionIn } from '../phrases/recurrence.ts'
-import { MAX_MONTHS, MAX_TIMES } from './datedItems.ts'
+import { MAX_TASK_MONTHS, MAX_TIMES } from './datedItems.ts'
 import { itemOf, type ItemReading, trimTask } from './items.ts'
 import { markerLength } from './proseTask.ts'
 
@@ -101,7 +101,7 @@ export function englishItems(sentence: string, times: readonly MonthPhrase[]): I
   return divide(sentence, start ?? 0, times).flatMap((one) => {
     const { months, part, time } = one.date
     const task = taskOf(sentence, one)
-    if (months.length > MAX_MONTHS || !/\p{L}{2}/u.test(task) || TIME_LABEL.test(task)) return []
+    if (months.length > MAX_TASK_MONTHS || !/\p{L}{2}/u.test(task) || TIME_LABEL.test(task)) return []
     const item = itemOf(sentence.slice(one.start, one.end), { months, part })
     return { ...item, ...trimSpan(sentence, one), months, part, task, time: time ?? item.time }
   })

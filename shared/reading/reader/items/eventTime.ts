@@ -1,7 +1,7 @@
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { memoize } from '#shared/plan/lib/memoize.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
-import { isTimeHeading, namesWork } from '../front/sections.ts'
+import { isTimeHeading, headingNamesWork } from '../front/sections.ts'
 import { type When, whenOf } from '../phrases/when.ts'
 import { labelledTime } from './records.ts'
 
@@ -14,7 +14,7 @@ const unnumbered = (text: string): string => text.slice(typedNumber(text)?.text.
 
 /** 活动目的： below 登山: a deeper heading that names no work of its own. */
 export const isPartOfEvent = ({ level = 0, text }: Block, eventLevel: number): boolean =>
-  eventLevel > 0 && level > eventLevel && !namesWork(text)
+  eventLevel > 0 && level > eventLevel && !headingNamesWork(text)
 
 /** `line` is the first line that gives it. */
 type EventTime = When & { line: string }
@@ -22,7 +22,7 @@ type EventTime = When & { line: string }
 /** 二、趣味运动会 / 时间：4月12日, or / 2、比赛时间 / 4月12日: the time of the work that a heading names. */
 export function eventTime(blocks: readonly Block[], index: number): EventTime | null {
   const [heading, ...below] = blocks.slice(index, index + 1 + EVENT_LINES)
-  if (!heading?.level || !namesWork(heading.text)) return null
+  if (!heading?.level || !headingNamesWork(heading.text)) return null
   const times: EventTime[] = []
   let isInPoint = false
   for (const [at, block] of below.entries()) {

@@ -1,6 +1,6 @@
 import { type ItemContext, itemOf, type ItemReading } from './items.ts'
 import { itemsInProse } from './prose.ts'
-import { recordOf } from './records.ts'
+import { taskRecordOf } from './records.ts'
 
 /**
  * Reads a monthly item block. If that gives no time, the prose rules are tried (今年上半年，…), so a task found
@@ -8,7 +8,7 @@ import { recordOf } from './records.ts'
  */
 export function readItemBlock(text: string, context: ItemContext): ItemReading {
   const item = itemOf(text, context)
-  if (item.months.length > 0 || item.recurrence !== null || recordOf(text) !== null) return item
+  if (item.months.length > 0 || item.recurrence !== null || taskRecordOf(text) !== null) return item
   const [found, ...more] = itemsInProse(text)
   return found === undefined || more.length > 0 ? item : { ...found, start: item.start, end: item.end }
 }

@@ -11,7 +11,7 @@ import { ownersInCell, peopleIn } from '../phrases/people.ts'
 import { type Frequency, frequencyPhrase, type Recurrence } from '../phrases/recurrence.ts'
 import { timesIn } from '../phrases/times.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { recordOf } from './records.ts'
+import { taskRecordOf } from './records.ts'
 
 /** A monthly item found in a text. Offsets are UTF-16 units of that text. */
 export type ItemReading = Span & {
@@ -31,7 +31,7 @@ export type ItemReading = Span & {
 
 /** The months and part of an item's month heading. */
 export type ItemContext = { months: readonly number[]; part: Part | null }
-export const NO_CONTEXT: ItemContext = { months: [], part: null }
+export const NO_ITEM_CONTEXT: ItemContext = { months: [], part: null }
 
 export const PENDING = withFlags(
   'i',
@@ -40,7 +40,7 @@ export const PENDING = withFlags(
 )
 
 /** Whether a text says that something is undecided (待定, TBD). */
-export const isPending = (text: string): boolean => PENDING.test(toSimplified(text))
+export const saysPending = (text: string): boolean => PENDING.test(toSimplified(text))
 
 /** Removes surrounding punctuation and a leading 内容： label. */
 export const trimTask = (text: string): string =>
@@ -61,7 +61,7 @@ export const frequencyFields = ({ recurrence, text }: Frequency): Pick<ItemReadi
  * it starts with or that narrow the heading's, the heading's, those it mentions, and its festival's.
  */
 export function itemOf(text: string, context: ItemContext): ItemReading {
-  const { task, owner, when } = recordOf(text) ?? { task: text, owner: null, when: null }
+  const { task, owner, when } = taskRecordOf(text) ?? { task: text, owner: null, when: null }
   const phrases = monthPhrases(task)
   const [phrase] = phrases
   const isOnceEach = phrases.length > 1 && ONCE_EACH.test(toSimplified(task))
@@ -92,7 +92,7 @@ export function itemOf(text: string, context: ItemContext): ItemReading {
       clockIn(task) ??
       phrase?.time ??
       (task === text ? null : (monthPhrases(text)[0]?.time ?? clockIn(text))),
-    pending: isPending(text),
+    pending: saysPending(text),
     amount: amountIn(task) ?? (task === text ? null : amountIn(text)),
     festival: festivalIn(task),
     start: 0,

@@ -1,11 +1,11 @@
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { typedNumber, type TypedNumber } from '#shared/plan/numbering/numbering.ts'
-import type { Line } from '../text/lines.ts'
+import type { SourceLine } from '../text/lines.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { frequencyIn } from '../phrases/recurrence.ts'
 import { thirdLength } from '../phrases/thirds.ts'
 import { beginsWithMonths } from './monthNumbers.ts'
-import { BULLET, splitAtSpaces, splitEvents, splitTasks, taskNumber } from './schedule.ts'
+import { LEADING_BULLET, splitAtSpaces, splitEvents, splitTasks, taskNumber } from './schedule.ts'
 import { firstCell } from '../phrases/columnNames.ts'
 
 export type NewBlock = Omit<Block, 'id'>
@@ -35,7 +35,7 @@ export class MonthRun {
   /** The heading text that the next item will store. */
   private nextHeading = ''
   /** A heading on its own line that has no task yet. It becomes a paragraph if none follows. */
-  private pendingHeading: Line | null = null
+  private pendingHeading: SourceLine | null = null
   /** The open month's heading, if it has a line of its own. */
   private standaloneHeading = ''
   /** The level of the number before the month (1、3月：…), if it has one. */
@@ -100,7 +100,7 @@ export class MonthRun {
   }
 
   /** Opens a month whose heading is the whole line. */
-  openAlone(months: readonly number[], heading: Line): void {
+  openAlone(months: readonly number[], heading: SourceLine): void {
     this.end()
     this.months = months
     this.pendingHeading = heading
@@ -108,7 +108,7 @@ export class MonthRun {
   }
 
   /** Opens a month whose heading is the first `length` characters of the line, followed by tasks. */
-  openWith(months: readonly number[], { lead, text }: Line, length: number, isNumbered = false): void {
+  openWith(months: readonly number[], { lead, text }: SourceLine, length: number, isNumbered = false): void {
     this.oneLineMonths = hasBlankLine(lead) ? 1 : this.oneLineMonths + 1
     this.end()
     this.headingNumberLevel = isNumbered ? (typedNumber(text)?.level ?? null) : null
@@ -130,29 +130,29 @@ export class MonthRun {
     this.headingNumberLevel = null
   }
 
-  endWithParagraph({ lead, text }: Line): void {
+  endWithParagraph({ lead, text }: SourceLine): void {
     this.end()
     this.blocks.push({ kind: 'paragraph', lead, text })
   }
 
   /** Ends the month at a line such as 全年, whose tasks have no month. */
-  openUndated(heading: Line): void {
+  openUndated(heading: SourceLine): void {
     this.endWithParagraph(heading)
     this.months = []
     this.nextHeading = ''
   }
 
   /** Ends the month, and adds a task that has its own date. */
-  endWithTask({ lead, text }: Line, number: string): void {
+  endWithTask({ lead, text }: SourceLine, number: string): void {
     this.end()
     this.blocks.push(undatedItem(lead, number, text.slice(number.length)))
   }
 
   /** Adds the tasks on a line under the open month. */
-  add({ lead, text, sourceLine }: Line, number: TypedNumber | null): void {
+  add({ lead, text, sourceLine }: SourceLine, number: TypedNumber | null): void {
     this.oneLineMonths = 0
     if (number !== null && number.level <= 2) this.lastTaskNumber = number.value
-    this.lastTaskHasBullet = BULLET.test(text)
+    this.lastTaskHasBullet = LEADING_BULLET.test(text)
     this.lastTaskHasNumber = number !== null
     const partLength = number === null ? thirdLength(text) : 0
     const pending = this.pendingHeading
@@ -169,7 +169,7 @@ export class MonthRun {
   }
 
   /** Appends a line to the last task, or makes it the month's first. */
-  continueTask(line: Line): void {
+  continueTask(line: SourceLine): void {
     const last = this.blocks.at(-1)
     if (this.pendingHeading !== null) this.add(line, null)
     else if (last?.kind === 'monthlyItem') last.text += `${line.lead}${line.text}`
@@ -177,13 +177,13 @@ export class MonthRun {
   }
 
   /** Adds a line that is not a task (活动：, a page number), and keeps the month open. */
-  addRemark({ lead, text }: Line): void {
+  addRemark({ lead, text }: SourceLine): void {
     if (this.pendingHeading === null) this.blocks.push({ kind: 'paragraph', lead, text })
     else this.pendingHeading = { ...this.pendingHeading, text: `${this.pendingHeading.text}${lead}${text}` }
   }
 
   /** Adds a table row whose first `length` characters are its month cell. Null `months` keeps the open ones. */
-  addRow({ lead, text }: Line, length: number, months: readonly number[] | null): void {
+  addRow({ lead, text }: SourceLine, length: number, months: readonly number[] | null): void {
     if (months !== null) this.months = months
     this.nextHeading = text.slice(0, length)
     const cells = text.slice(length)
@@ -197,7 +197,7 @@ export class MonthRun {
   }
 
   /** Adds a table row that has no leading month (每季度, 全年). Its text starts at `start`. */
-  addUndated({ lead, text }: Line, start: number): void {
+  addUndated({ lead, text }: SourceLine, start: number): void {
     this.months = []
     this.nextHeading = ''
     this.blocks.push(undatedItem(lead, text.slice(0, start), text.slice(start)))
@@ -211,7 +211,7 @@ export class MonthRun {
   }
 
   /** Whether a line's layout shows that it is not a task of the open month. */
-  isEndedBy({ lead, text }: Line, number: TypedNumber | null, isBeforeMonth: boolean): boolean {
+  isEndedBy({ lead, text }: SourceLine, number: TypedNumber | null, isBeforeMonth: boolean): boolean {
     // A blank line after a list of one-line months.
     if (this.oneLineMonths >= MIN_ONE_LINE_MONTHS && hasBlankLine(lead) && number === null && !isBeforeMonth)
       return true
@@ -220,7 +220,9 @@ export class MonthRun {
       return true
     // After bulleted tasks, a label or a recurring task without a bullet.
     return (
-      this.lastTaskHasBullet && !BULLET.test(text) && (/[:：]$/u.test(text) || frequencyIn(text) !== null)
+      this.lastTaskHasBullet &&
+      !LEADING_BULLET.test(text) &&
+      (/[:：]$/u.test(text) || frequencyIn(text) !== null)
     )
   }
 
@@ -235,7 +237,9 @@ export class MonthRun {
   }
 
   private addItem(lead: string, text: string, mayHaveNumber = true): void {
-    const number = mayHaveNumber ? taskNumber(text, this.months ?? []) || (BULLET.exec(text)?.[0] ?? '') : ''
+    const number = mayHaveNumber
+      ? taskNumber(text, this.months ?? []) || (LEADING_BULLET.exec(text)?.[0] ?? '')
+      : ''
     this.blocks.push({
       kind: 'monthlyItem',
       lead,

@@ -19,7 +19,7 @@ import {
   maskAsides,
   ONLY_BRACKETS,
 } from './bracketTimes.ts'
-import { datedItems, MAX_MONTHS, MAX_TIMES } from './datedItems.ts'
+import { datedItems, MAX_TASK_MONTHS, MAX_TIMES } from './datedItems.ts'
 import { englishItems, quarterDates } from './englishItems.ts'
 import { itemOf, type ItemReading } from './items.ts'
 import { markerLength, MIN_TASK_LENGTH, SCHOOL_WEEK } from './proseTask.ts'
@@ -29,7 +29,7 @@ import { seasonalItems } from './seasonalItems.ts'
 import { isMonthHeaderRow } from '../phrases/columnNames.ts'
 import { DOCUMENT_DATE, futureStart, HOLIDAY_LIST, isPastReport, lengthBeforeIntroduction } from './tense.ts'
 import { recapLength } from '../phrases/recap.ts'
-import { itemsOfTimeList, respectiveItems, type Time } from './timeLists.ts'
+import { itemsOfTimeList, respectiveItems, type TimeInSentence } from './timeLists.ts'
 
 const LIST_NUMBER = /\d{1,2}\s?[、.．]\s*|[（(][一二三四五六七八九十\d]{1,3}[)）]\s*/u
 const TIME_LEAD_INS = words`每年 今年 本年 在 于 到 拟 计划 力争 的`
@@ -49,8 +49,11 @@ const MAY_HAVE_LOOSE_TIME =
   /[一八四][”"」]|[：:节節期前后後际來来天日]|每年|假|半年|季|年[底末终終初中]|岁末|歲末/u
 
 /** The times in a sentence. In a clause without a month, a festival counts, and then a part of the year. */
-function timesOf(sentence: string, order: DateOrder | null): Time[] {
-  const times: Time[] = monthPhrases(sentence, order).map((phrase) => ({ ...phrase, isLoose: false }))
+function timesOf(sentence: string, order: DateOrder | null): TimeInSentence[] {
+  const times: TimeInSentence[] = monthPhrases(sentence, order).map((phrase) => ({
+    ...phrase,
+    isLoose: false,
+  }))
   if (times.length > MAX_TIMES || !MAY_HAVE_LOOSE_TIME.test(sentence)) return times
   const clauses = clausesOf(sentence, 'comma')
   const isInUndatedClause = ({ start, end }: Span): boolean => {
@@ -66,7 +69,7 @@ function timesOf(sentence: string, order: DateOrder | null): Time[] {
   // 每年春节: a yearly task at a lunar festival has no fixed month.
   const isYearly = festivals.some(({ months }) => months.length === 0) && frequencyIn(sentence) !== null
   times.push(...festivals.filter((time) => isInUndatedClause(time) && (time.months.length > 0 || !isYearly)))
-  const yearParts = LEADING_YEAR_PARTS.flatMap(([regex, months]): Time[] => {
+  const yearParts = LEADING_YEAR_PARTS.flatMap(([regex, months]): TimeInSentence[] => {
     const match = regex.exec(sentence)
     if (match === null) return []
     const end = match.index + match[0].length
@@ -76,7 +79,7 @@ function timesOf(sentence: string, order: DateOrder | null): Time[] {
   const longer = (yearParts.length > 0 ? timesIn(sentence) : []).flatMap(
     ({ start, end, time: { months, part, dates } }) =>
       months?.length &&
-      months.length <= MAX_MONTHS &&
+      months.length <= MAX_TASK_MONTHS &&
       (part !== null || dates.length > 1) &&
       yearParts.some((one) => start <= one.start && one.end <= end)
         ? { start, end, months, part, isLoose: true }
@@ -184,7 +187,11 @@ export function itemsInProse(
   })
 }
 
-function itemsAtTimes(sentence: string, times: readonly Time[], order: DateOrder | null): ItemReading[] {
+function itemsAtTimes(
+  sentence: string,
+  times: readonly TimeInSentence[],
+  order: DateOrder | null,
+): ItemReading[] {
   if (!/\p{Script=Han}/u.test(sentence))
     return withRecurring(sentence, englishItems(sentence, monthPhrases(maskOtherDates(sentence), order)))
   return (

@@ -8,7 +8,7 @@ import { toSimplified } from '../text/toSimplified.ts'
 import { timesIn } from '../phrases/times.ts'
 import { withoutLeadingMonth } from './items.ts'
 import { withoutOldDate } from './rescheduled.ts'
-import { BULLET } from './schedule.ts'
+import { LEADING_BULLET } from './schedule.ts'
 
 /** A clause with fewer characters besides its date names no task. */
 export const MIN_TASK_LENGTH = 4
@@ -21,7 +21,7 @@ const LETTER_MARKER = /^[a-z][.．、)）]\s?(?=\p{Script=Han})/iu
 
 /** The length of a line's number or bullet. */
 export const markerLength = (line: string): number =>
-  (typedNumber(line)?.text ?? (BULLET.exec(line) ?? LETTER_MARKER.exec(line))?.[0] ?? '').length
+  (typedNumber(line)?.text ?? (LEADING_BULLET.exec(line) ?? LETTER_MARKER.exec(line))?.[0] ?? '').length
 
 const WEEK_NUMBER = /[一二三四五六七八九十\d]{1,3}/u
 /** 第三周（3月3日—3月7日）：, 第四、五周：, 第八周：（4月中旬） */

@@ -49,7 +49,7 @@ export type ReaderState = {
   readonly hasSection: boolean
 }
 
-export const INITIAL_STATE: ReaderState = {
+export const INITIAL_READER_STATE: ReaderState = {
   sectionKind: 'other',
   isReport: false,
   isPast: false,
@@ -72,10 +72,10 @@ export const INITIAL_STATE: ReaderState = {
 }
 
 /** Equality by value. Identity is the usual case, but an edited line yields new objects with the same content. */
-export const isSameValue = (a: unknown, b: unknown): boolean =>
+export const isEqualByValue = (a: unknown, b: unknown): boolean =>
   a === b || (typeof a === 'object' && typeof b === 'object' && JSON.stringify(a) === JSON.stringify(b))
 
-const FIELDS = Object.keys(INITIAL_STATE) as (keyof ReaderState)[]
+const FIELDS = Object.keys(INITIAL_READER_STATE) as (keyof ReaderState)[]
 
 export const isSameState = (a: ReaderState, b: ReaderState): boolean =>
-  FIELDS.every((field) => isSameValue(a[field], b[field]))
+  FIELDS.every((field) => isEqualByValue(a[field], b[field]))

@@ -4,7 +4,7 @@ import { memoize } from '#shared/plan/lib/memoize.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { sectionKind } from '../front/sections.ts'
 import { englishFigures } from '../goals/englishGoals.ts'
-import { joinRanges, type Line, type LineRange } from '../text/lines.ts'
+import { joinRanges, type SourceLine, type LineRange } from '../text/lines.ts'
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 import { datesIn } from '../phrases/dates.ts'
 import { isDetailLine, isSigningDate } from '../phrases/details.ts'
@@ -77,7 +77,7 @@ const FIELD_SEPARATOR = oneOf(
 export type TaskRecord = { task: string; when: When; owner: string | null }
 
 /** Reads a text as a record; null unless it has a task and a time. */
-export function recordOf(text: string): TaskRecord | null {
+export function taskRecordOf(text: string): TaskRecord | null {
   if (!HAS_TIME_LABEL.test(text) && !/\n[^\n:：]{2,40}[:：]/u.test(text)) return null
   const values = new Map<Field, string>()
   for (const line of text.split(FIELD_SEPARATOR)) {
@@ -105,14 +105,14 @@ export const labelledTime = memoize((line): When | null => {
 })
 
 /** 1、义务维修. */
-function isNumberedName(lines: readonly Line[], index: number): boolean {
+function isNumberedName(lines: readonly SourceLine[], index: number): boolean {
   const text = lines[index]?.text ?? ''
   const number = typedNumber(text)
   return number !== null && number.level > 2 && isName(withoutColon(text.slice(number.text.length)))
 }
 
 /** Careers fair. Without a number it counts only among other records. */
-const isEnglishName = (lines: readonly Line[], index: number): boolean => {
+const isEnglishName = (lines: readonly SourceLine[], index: number): boolean => {
   const text = lines[index]?.text ?? ''
   return (
     index > 0 &&
@@ -131,7 +131,7 @@ const MAX_OTHER_LINES = 4
 const MAX_LINES = 24
 
 /** The end of the labelled lines that start at `from`, with any descriptions between them. */
-function endOfFields(lines: readonly Line[], from: number, hasName: boolean): number {
+function endOfFields(lines: readonly SourceLine[], from: number, hasName: boolean): number {
   const seen = new Set<Field>()
   let [end, known] = [from, from]
   for (let at = from; at < Math.min(lines.length, from + MAX_LINES) && at - known <= MAX_OTHER_LINES; at++) {
@@ -152,7 +152,7 @@ function endOfFields(lines: readonly Line[], from: number, hasName: boolean): nu
   return end
 }
 
-function recordRanges(lines: readonly Line[]): LineRange[] {
+function recordRanges(lines: readonly SourceLine[]): LineRange[] {
   const ranges: LineRange[] = []
   for (let from = 0; from < lines.length; from++) {
     if (!lines.slice(from, from + 1 + MAX_OTHER_LINES).some(({ text }) => fieldOf(text))) continue
@@ -162,7 +162,7 @@ function recordRanges(lines: readonly Line[]): LineRange[] {
       .slice(from, to)
       .map((line) => line.text)
       .join('\n')
-    if (to - from < 2 || recordOf(text.slice(typedNumber(text)?.text.length ?? 0)) === null) continue
+    if (to - from < 2 || taskRecordOf(text.slice(typedNumber(text)?.text.length ?? 0)) === null) continue
     // The last task, closing words and the signature are no record.
     if (
       ranges.length === 0 &&
@@ -178,7 +178,7 @@ function recordRanges(lines: readonly Line[]): LineRange[] {
 }
 
 /** Joins the lines of each record into one. */
-export function joinRecords(lines: readonly Line[]): readonly Line[] {
+export function joinRecords(lines: readonly SourceLine[]): readonly SourceLine[] {
   const ranges = recordRanges(lines)
   const isCertain = ranges.length >= MIN_RECORDS || ranges.some(({ from }) => isNumberedName(lines, from))
   return isCertain ? joinRanges(lines, ranges) : lines

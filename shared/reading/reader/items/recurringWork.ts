@@ -1,11 +1,11 @@
 /** Finds recurring tasks in running text. */
-import { matchesAny, patternRule, type Rule } from '../text/namedRule.ts'
+import { matchesAny, patternRule, type NamedRule } from '../text/namedRule.ts'
 import { oneOf } from '../text/patterns.ts'
 import { clausesOf, maskQuoted, type Span } from '../text/clauses.ts'
 import { peopleIn } from '../phrases/people.ts'
 import { type Frequency, frequencyPhrase, repetitionIn } from '../phrases/recurrence.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { frequencyFields, itemOf, type ItemReading, NO_CONTEXT, trimTask } from './items.ts'
+import { frequencyFields, itemOf, type ItemReading, NO_ITEM_CONTEXT, trimTask } from './items.ts'
 import { markerLength, withoutTime } from './proseTask.ts'
 
 /** 提案办复率达100%: a goal, not a task. */
@@ -22,7 +22,7 @@ const DESCRIPTION = /^每(?:个)?(?:[月周天日]|季度|学期)的.{1,12}(?:�
 const MIN_CLAUSE_LENGTH = 6
 
 /** Clauses that have a frequency but are not tasks. */
-export const NON_RECURRING: readonly Rule<string>[] = [
+export const NON_RECURRING: readonly NamedRule<string>[] = [
   patternRule(
     'cost',
     '办公费每月800元',
@@ -101,7 +101,7 @@ export function recurringItems(sentence: string): ItemReading[] {
     const [, due = '', work = text] =
       (isWhole ? /^()\s?[,:–—-](.*)/su : /^([^，,]*)[，,](.*)/su).exec(rest) ?? []
     const task = due === '' || DUE_IN_INTERVAL.test(due) ? work : text
-    const item = itemOf(text, NO_CONTEXT)
+    const item = itemOf(text, NO_ITEM_CONTEXT)
     // 每月更换一次，由陈静负责: the owner can be in another clause.
     const people = item.owner === null && kept.length === 1 ? peopleIn(sentence) : {}
     return {

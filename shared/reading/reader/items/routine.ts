@@ -4,7 +4,7 @@ import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { frequencyIn, type Recurrence } from '../phrases/recurrence.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { BULLET } from './schedule.ts'
+import { LEADING_BULLET } from './schedule.ts'
 
 const MAX_LENGTH = 60
 
@@ -38,6 +38,7 @@ const recurrenceOf = memoize((line): Recurrence | null => {
 
 /** The recurrence that such a heading gives, as the same object for the same line; null for other lines. */
 export const routineHeadingOf = (line: string): Recurrence | null =>
-  line.length > MAX_LENGTH ? null : recurrenceOf(line.replace(BULLET, ''))
+  line.length > MAX_LENGTH ? null : recurrenceOf(line.replace(LEADING_BULLET, ''))
 
-export const isListLine = (line: string): boolean => BULLET.test(line) || typedNumber(line) !== null
+export const startsWithListMarker = (line: string): boolean =>
+  LEADING_BULLET.test(line) || typedNumber(line) !== null

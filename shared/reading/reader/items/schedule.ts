@@ -1,8 +1,8 @@
 /** Splits a line into tasks, and finds lists that are schedules although no heading says so. */
 import { tailsIn } from '#shared/plan/fields/fields.ts'
 import { typedNumber, type TypedNumber } from '#shared/plan/numbering/numbering.ts'
-import { valueOf } from '#shared/plan/numbering/numerals.ts'
-import type { Line } from '../text/lines.ts'
+import { numeralValue } from '#shared/plan/numbering/numerals.ts'
+import type { SourceLine } from '../text/lines.ts'
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
@@ -11,7 +11,7 @@ import { isMonthNumber, type MonthNumbers } from './monthNumbers.ts'
 import { EVENT_NOUNS, EVENT_VERBS } from './workWords.ts'
 
 export const BULLETS = '•·●■◆▪○◇□△▲⊙◎※☆★➢✓'
-export const BULLET = pattern`^(?:[${BULLETS}*-]|[–—]{1,2}|\p{Extended_Pictographic}\uFE0F?)\s*`
+export const LEADING_BULLET = pattern`^(?:[${BULLETS}*-]|[–—]{1,2}|\p{Extended_Pictographic}\uFE0F?)\s*`
 const CIRCLED = '①②③④⑤⑥⑦⑧⑨⑩'
 /** 1、 or 1., then （1）, then ①. */
 const NUMBER_STYLES: readonly RegExp[] = [
@@ -88,7 +88,7 @@ const ENUMERATED =
   /^(?:[一二三四五六七八九]、)+[一二三四五六七八九](?:年[级級]|班|组|組|分会|车间|校区|楼|号|季度|期)|^(?:\d、)+\d(?:年[级級]|班|号楼)/u
 const isEnumerated = (text: string): boolean => {
   const [first = '', second = ''] = ENUMERATED.exec(text)?.[0].split('、') ?? []
-  return second !== '' && (valueOf(second.charAt(0)) ?? 0) > (valueOf(first) ?? 0)
+  return second !== '' && (numeralValue(second.charAt(0)) ?? 0) > (numeralValue(first) ?? 0)
 }
 /** 2.16日，…, under a month: a list number and a day. */
 const NUMBER_BEFORE_DAY = /^\d{1,2}\.(?=\d{1,2}(?:[-—~～至]\d{1,2})?[日号])/u
@@ -123,7 +123,7 @@ function withTheirFields(pieces: readonly string[]): string[] {
 /** Splits a line of tasks at its list numbers or, if it has none, after each sentence. */
 export function splitTasks(text: string): string[] {
   // A bullet, like a number, marks one task that can have several sentences.
-  if (BULLET.test(text)) return [text]
+  if (LEADING_BULLET.test(text)) return [text]
   if (typedNumber(text) === null) {
     const colon = BEFORE_SUBTASKS.exec(text)
     if (colon === null) return withTheirFields(text.split(SENTENCE_BOUNDARY).filter((task) => task !== ''))
@@ -152,7 +152,7 @@ export type MonthList = ReadonlyMap<number, 'tasks' | 'months'>
 type DatedLine = { index: number; month: number }
 
 /** 2、四月份布置…; 8、十一月份开展…: the lines of lists that mostly start with a month. All of them are items. */
-export function monthListLines(lines: readonly Line[], monthNumbers: MonthNumbers): MonthList {
+export function monthListLines(lines: readonly SourceLine[], monthNumbers: MonthNumbers): MonthList {
   const numbers = lines.map(({ text }, index) =>
     isMonthNumber(monthNumbers, index) ? null : typedNumber(text),
   )
@@ -188,7 +188,10 @@ export function monthListLines(lines: readonly Line[], monthNumbers: MonthNumber
 }
 
 /** 一、3月举办…, 二、4月…: the lines of a heading level that mostly start with a task's date. */
-function tasksNumberedAsHeadings(lines: readonly Line[], numbers: readonly (TypedNumber | null)[]): number[] {
+function tasksNumberedAsHeadings(
+  lines: readonly SourceLine[],
+  numbers: readonly (TypedNumber | null)[],
+): number[] {
   const numbered = lines.flatMap(({ text }, index) => {
     const number = numbers[index]
     return number == null || number.level > 2 ? [] : [{ index, text, number }]
@@ -206,7 +209,7 @@ function tasksNumberedAsHeadings(lines: readonly Line[], numbers: readonly (Type
 }
 
 /** 10月，组建…。 / 11月，落实…。: unnumbered paragraphs that start with months in order. */
-function monthParagraphs(lines: readonly Line[], numbers: readonly (TypedNumber | null)[]): number[] {
+function monthParagraphs(lines: readonly SourceLine[], numbers: readonly (TypedNumber | null)[]): number[] {
   const found: number[] = []
   let run: DatedLine[] = []
   const closeRun = (): void => {

@@ -4,11 +4,11 @@
  * the owner where they stand, and refuses a name that would lose the item.
  */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { fieldsIn, isBlank } from '#shared/plan/fields/fields.ts'
+import { fieldsIn, isBlankValue } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoize } from '#shared/plan/lib/memoize.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
-import { namesWork } from '../front/sections.ts'
+import { headingNamesWork } from '../front/sections.ts'
 import { datesIn } from '../phrases/dates.ts'
 import { whenOf } from '../phrases/when.ts'
 import { type Span, trimSpan } from '../text/clauses.ts'
@@ -28,7 +28,7 @@ const MAX_LINE = 200
 /** A longer time is the period of a campaign. Above a schedule, so is any time of more than one month. */
 const MAX_EVENT_MONTHS = 2
 
-export const wordsOf = ({ text, start, end }: WordsOf): string => text.slice(start, end)
+export const slicedWords = ({ text, start, end }: WordsOf): string => text.slice(start, end)
 
 const YEAR = /(?:[\d×xX]{4}|[二〇零○一三四五六七八九]{4})\s?年度?|\d{4} /u
 const SCHEME_NOUN = /的?(?:实施|工作|策划|竞赛)?(?:方案|规程)|的?策划书?|的通知| (?:scheme|proposal)/u
@@ -94,7 +94,7 @@ function generalLines(blocks: readonly Block[]): Block[] {
     if (kind === 'heading') {
       isInPoint = false
       if (level > workLevel) return false
-      const isWork = level > 0 && !isLabelled && namesWork(text) && !PLACE.test(bodyOf(block).body)
+      const isWork = level > 0 && !isLabelled && headingNamesWork(text) && !PLACE.test(bodyOf(block).body)
       workLevel = isWork ? level : Infinity
       return !isWork
     }
@@ -133,7 +133,7 @@ function givesTime(lines: readonly Block[], at: number): boolean {
   const label = `${bodyAt(at - 1).replace(/[:：。]$/u, '')}：`
   if (TIME_LABEL.exec(label)?.[0] !== label || line.kind === 'heading') return false
   const time = timeOf(line)
-  return !/[:：]\D|[，；;]/u.test(time) && (isBlank(time) || whenOf(time) !== null)
+  return !/[:：]\D|[，；;]/u.test(time) && (isBlankValue(time) || whenOf(time) !== null)
 }
 
 /** A title without a noun for its kind of text: 看望退休职工. */

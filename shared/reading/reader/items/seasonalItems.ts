@@ -1,6 +1,6 @@
 /** 秋季开展一次登山: a season dates work that is counted, but gives it no month. */
 import { clausesOf } from '../text/clauses.ts'
-import { itemOf, type ItemReading, NO_CONTEXT, trimTask } from './items.ts'
+import { itemOf, type ItemReading, NO_ITEM_CONTEXT, trimTask } from './items.ts'
 import { markerLength, MIN_TASK_LENGTH } from './proseTask.ts'
 
 export const COUNTED_SEASON = /[春夏秋冬]季(?=[^，,。；;]{0,6}[一1两兩2][次场場期])/u
@@ -18,7 +18,7 @@ export function seasonalItems(sentence: string, masked: string): ItemReading[] {
     .map(({ start, end }) => ({ start: Math.max(start, from), end }))
     .filter(({ start, end }) => startsWithSeason(masked.slice(start, end)))
   return clauses.map(({ start, end }, at) => ({
-    ...itemOf(sentence.slice(start, clauses[at + 1]?.start), NO_CONTEXT),
+    ...itemOf(sentence.slice(start, clauses[at + 1]?.start), NO_ITEM_CONTEXT),
     task: trimTask(sentence.slice(start, end)),
     start,
     end,

@@ -1,6 +1,6 @@
 /** Tells past events and document dates from planned work. Patterns expect Simplified characters. */
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
-import { namesWork } from './workWords.ts'
+import { soundsLikeWork } from './workWords.ts'
 import { type PatternRule, patternRule } from '../text/namedRule.ts'
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 import { datesIn } from '../phrases/dates.ts'
@@ -90,7 +90,7 @@ const PREAMBLE =
 
 const isWork = (head: string): boolean =>
   typedNumber(head) !== null ||
-  namesWork(head) ||
+  soundsLikeWork(head) ||
   !/\p{Script=Han}/u.test(head) ||
   datesIn(head)[0]?.start === 0
 

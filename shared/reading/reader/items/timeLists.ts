@@ -2,16 +2,16 @@
 import type { Part } from '#shared/plan/plan.ts'
 import { clausesOf, type Span } from '../text/clauses.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { itemOf, type ItemReading, NO_CONTEXT, trimTask } from './items.ts'
+import { itemOf, type ItemReading, NO_ITEM_CONTEXT, trimTask } from './items.ts'
 import { markerLength } from './proseTask.ts'
 
 /** A time in a sentence. A loose one names no month: it is a festival, quarter, half-year or end of the year. */
-export type Time = Span & { months: number[]; part: Part | null; isLoose: boolean }
+export type TimeInSentence = Span & { months: number[]; part: Part | null; isLoose: boolean }
 
 const RESPECTIVELY = /分别|分別/u
 
 /** 4月知识竞赛、10月技能比武: one task after each date; null for any other sentence. */
-export function itemsOfTimeList(sentence: string, times: readonly Time[]): ItemReading[] | null {
+export function itemsOfTimeList(sentence: string, times: readonly TimeInSentence[]): ItemReading[] | null {
   const isList =
     times.length > 1 &&
     times.every(
@@ -28,13 +28,13 @@ export function itemsOfTimeList(sentence: string, times: readonly Time[]): ItemR
 }
 
 /** 五一和国庆期间分别举办A和B: the tasks after 分别, one per month; null for any other sentence. */
-export function respectiveItems(sentence: string, times: readonly Time[]): ItemReading[] | null {
+export function respectiveItems(sentence: string, times: readonly TimeInSentence[]): ItemReading[] | null {
   const [time] = times
   const match = RESPECTIVELY.exec(toSimplified(sentence))
   if (match === null || times.length !== 1 || time === undefined || time.months.length < 2) return null
   // 组织两次义诊，分别安排在4月和10月: one task in all the months.
   if (time.start > match.index) {
-    const item = itemOf(sentence, NO_CONTEXT)
+    const item = itemOf(sentence, NO_ITEM_CONTEXT)
     const task = trimTask(sentence.slice(markerLength(sentence), match.index)) || item.task
     return [{ ...item, months: time.months, task }]
   }
@@ -46,7 +46,7 @@ export function respectiveItems(sentence: string, times: readonly Time[]): ItemR
   const objects = sentence.slice(verbEnd, verbEnd + list.end).split(/和|以及|与|及/u)
   if (objects.length !== time.months.length) return null
   return objects.map((object, index) => ({
-    ...itemOf(object, NO_CONTEXT),
+    ...itemOf(object, NO_ITEM_CONTEXT),
     months: time.months.slice(index, index + 1),
     task: trimTask(`${verb}${object}`),
     start: time.start,

@@ -21,7 +21,7 @@ const WORK = withFlags(
 )
 
 /** Whether a text sounds like a piece of work, unlike a name, a place or a figure. */
-export const namesWork = (text: string): boolean => WORK.test(toSimplified(text.slice(0, 200)))
+export const soundsLikeWork = (text: string): boolean => WORK.test(toSimplified(text.slice(0, 200)))
 
 export const startsWithAction = (simplified: string): boolean => simplified.search(ACTION) === 0
 

@@ -2,10 +2,10 @@
 import { isFieldLine } from '#shared/plan/fields/fields.ts'
 import { isIssuer } from '../front/signature.ts'
 import { remarkSign } from '../items/remarks.ts'
-import { namesWork } from '../items/workWords.ts'
+import { soundsLikeWork } from '../items/workWords.ts'
 import { isDetailLine } from '../phrases/details.ts'
 import { hasPeriod, limitsAllSpending, namesOnlyMoney } from '../sums/stated.ts'
-import { type Line, UNFINISHED } from '../text/lines.ts'
+import { type SourceLine, UNFINISHED } from '../text/lines.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { moneyIn } from '../values/proseSums.ts'
 import { isRemark, ROLES_ONLY } from './lineKinds.ts'
@@ -22,11 +22,11 @@ const NAME =
 const VALEDICTION = /^[A-Z][a-z]+(?: [a-z]+){0,4},(?:$|\n)/u
 
 const endsInRole = (text: string): boolean =>
-  ROLES_ONLY.test(text.split(' ').at(-1) ?? '') && /(?:r|ry|nt|on|ve)$/u.test(text) && !namesWork(text)
+  ROLES_ONLY.test(text.split(' ').at(-1) ?? '') && /(?:r|ry|nt|on|ve)$/u.test(text) && !soundsLikeWork(text)
 
 function isSigned(above: string, text: string, below: string): boolean {
   const [name, role] = NAME.exec(text) ?? []
-  if (name === undefined || namesWork(text)) return VALEDICTION.test(text)
+  if (name === undefined || soundsLikeWork(text)) return VALEDICTION.test(text)
   return role
     ? endsInRole(role)
     : (isIssuer(text) && shapeOfLine(above) !== 'label') ||
@@ -40,14 +40,14 @@ export function mayBeSigner(line: string): boolean {
   const [name, role] = NAME.exec(text) ?? []
   if (name === undefined) return VALEDICTION.test(text)
   return (
-    !namesWork(text) &&
+    !soundsLikeWork(text) &&
     !/\p{Ll}{3}\.$/u.test(text) &&
     (role === undefined || endsInRole(role) || /^\p{Lu}/u.test(role))
   )
 }
 
 /** The index of the first line of an English signature that ends the text; else the number of lines. */
-export function signatureStart(lines: readonly Line[]): number {
+export function signatureStart(lines: readonly SourceLine[]): number {
   const texts = lines.map(({ text }) => text)
   const end = texts.length - Number(texts.at(-1)?.endsWith(UNFINISHED))
   let start = texts.length
@@ -79,7 +79,7 @@ const MAX_CLOSING_LINES = 4
 const opensRun = (look: Look): boolean => isMonth(look) || look.shape === 'list'
 
 /** False for a line that other rules read: a marked entry, a field, a table row, or a known remark. */
-const isUndecided = ({ text, kind }: Line): boolean =>
+const isUndecided = ({ text, kind }: SourceLine): boolean =>
   !kind &&
   !opensRun(lookOf(text)) &&
   !isDetailLine(text) &&
@@ -88,7 +88,7 @@ const isUndecided = ({ text, kind }: Line): boolean =>
   !isRemark(text, false) &&
   !/[\t|｜]/u.test(text)
 
-type NumberedLine = Line & { index: number }
+type NumberedLine = SourceLine & { index: number }
 
 /** The indexes of the remarks among the lines of one section, from its first month or list entry on. */
 function remarksIn(run: readonly NumberedLine[], hasSignature: boolean): number[] {
@@ -121,7 +121,10 @@ function remarksIn(run: readonly NumberedLine[], hasSignature: boolean): number[
 }
 
 /** The indexes of the signature, and of the totals and remarks among or after the entries of a list or a schedule. */
-export function closingLines(lines: readonly Line[], isHeading: (index: number) => boolean): Set<number> {
+export function closingLines(
+  lines: readonly SourceLine[],
+  isHeading: (index: number) => boolean,
+): Set<number> {
   const signature = signatureStart(lines)
   const runs: NumberedLine[][] = [[]]
   for (const [index, line] of lines.slice(0, signature).entries()) {

@@ -2,11 +2,11 @@
 import { isFieldLine } from '#shared/plan/fields/fields.ts'
 import { sectionKind } from '../front/sections.ts'
 import { remarkSign } from '../items/remarks.ts'
-import { namesWork } from '../items/workWords.ts'
+import { soundsLikeWork } from '../items/workWords.ts'
 import { timesIn } from '../phrases/times.ts'
 import { namesOnlyMoney } from '../sums/stated.ts'
 import { scoreOf, type Sign } from '../text/namedRule.ts'
-import { sumsIn } from '../values/proseSums.ts'
+import { sumsInProse } from '../values/proseSums.ts'
 import { isAllYear } from '../values/time.ts'
 import { isOpenAnswer } from '../values/open.ts'
 import { isMonth, isPlain, type Look } from './lineLook.ts'
@@ -29,7 +29,7 @@ const sizeOf = ({ words }: Look): number =>
 const isNamed = ({ isBare, words }: Look): boolean => isBare && (namesSection(words) || namesOnlyMoney(words))
 const isDated = (look: Look): boolean => isMonth(look) || timesIn(look.words).length > 0
 const isCost = (look: Look): boolean =>
-  (/\d{3}|\d[万萬kw]/u.test(look.words) || sumsIn(look.words).length > 0) && !isDated(look)
+  (/\d{3}|\d[万萬kw]/u.test(look.words) || sumsInProse(look.words).length > 0) && !isDated(look)
 const isUpperCase = ({ words }: Look): boolean => /^[A-Z][^a-z]{3,}$/u.test(words)
 
 /** Each heading may have its own emoji. */
@@ -61,7 +61,7 @@ const SIGNS: readonly Sign<Place>[] = [
   [8, 'announces a topic', ({ line }) => TOPIC.test(line.words)],
   [4, 'names a group', ({ line }) => GROUP.test(line.words)],
   [4, 'names an open time', ({ line }) => isAllYear(line.words) || isOpenAnswer(line.words)],
-  [-4, 'names work', ({ line }) => namesWork(line.words)],
+  [-4, 'names work', ({ line }) => soundsLikeWork(line.words)],
   [
     -12,
     'is a clause or an exclamation',

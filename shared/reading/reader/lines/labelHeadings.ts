@@ -4,8 +4,8 @@ import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { isIssuer } from '../front/signature.ts'
 import { routineHeadingOf } from '../items/routine.ts'
 import { namesOnlyMoney } from '../sums/stated.ts'
-import { type Line, UNFINISHED } from '../text/lines.ts'
-import { sumsIn } from '../values/proseSums.ts'
+import { type SourceLine, UNFINISHED } from '../text/lines.ts'
+import { sumsInProse } from '../values/proseSums.ts'
 import { signatureStart } from './closingLines.ts'
 import { headsLines } from './headingSigns.ts'
 import { isMonth, isPlain, type Look, lookOf } from './lineLook.ts'
@@ -54,18 +54,18 @@ const MAX_LABEL_SHARE = 0.7
 /** A label is compared with this many lines above it, which keeps reading linear. */
 const MAX_RUN = 40
 
-const startsList = ({ text, kind }: Line): boolean =>
+const startsList = ({ text, kind }: SourceLine): boolean =>
   !kind && (isMonth(lookOf(text)) || (shapeOfLine(text) === 'list' && (typedNumber(text)?.value ?? 1) === 1))
 
 /** False for a salutation, a field, a signature, and an entry that was typed after a supplied number or dash. */
-function mayBeHeading(label: string, [line, below]: readonly Line[], isInMonth: boolean): boolean {
+function mayBeHeading(label: string, [line, below]: readonly SourceLine[], isInMonth: boolean): boolean {
   if (!line || !below || line.kind || line.isSideCell || routineHeadingOf(label) !== null) return false
   if (
     endsSchedule(below.text) &&
     !/^[A-Z]\w+: \D/u.test(below.text) &&
     !isSentence(below.text) &&
     standardHeadingLength(below.text) === 0 &&
-    sumsIn(below.text).length === 0
+    sumsInProse(below.text).length === 0
   )
     return false
   if (namesSection(label)) return true
@@ -85,7 +85,10 @@ const isCandidate = (above: Look, line: Look, below: Look): boolean =>
   (line.marker === '' || ![above.marker, below.marker].includes(line.marker))
 
 /** Labels without a number. In a Chinese text that numbers or styles its sections, only those after its last month count. */
-function plainHeadings(lines: readonly Line[], { titleIndex, isHeading, hasOutline }: Outline): number[] {
+function plainHeadings(
+  lines: readonly SourceLine[],
+  { titleIndex, isHeading, hasOutline }: Outline,
+): number[] {
   const texts = lines.slice(0, signatureStart(lines)).map(({ text }) => text)
   if (texts.at(-1)?.endsWith(UNFINISHED)) texts.pop()
   const looks = texts.map((text) => lookOf(text))
@@ -143,7 +146,10 @@ function plainHeadings(lines: readonly Line[], { titleIndex, isHeading, hasOutli
 type Outline = { titleIndex: number; isHeading: (index: number) => boolean; hasOutline: boolean }
 
 /** Their levels by line index. */
-export function labelHeadings(lines: readonly Line[], outline: Outline): ReadonlyMap<number, HeadingLevel> {
+export function labelHeadings(
+  lines: readonly SourceLine[],
+  outline: Outline,
+): ReadonlyMap<number, HeadingLevel> {
   const { titleIndex, isHeading, hasOutline } = outline
   const texts = lines.map(({ text }) => text)
   const numbered = numberedHeadings(texts).filter((index) => !hasOutline || !HAN.test(texts[index] ?? ''))

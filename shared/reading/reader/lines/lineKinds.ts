@@ -11,8 +11,8 @@ import { itemsInProse } from '../items/prose.ts'
 import { splitTasks } from '../items/schedule.ts'
 import { HOLIDAY_LIST, isPastReport } from '../items/tense.ts'
 import { recapLength } from '../phrases/recap.ts'
-import type { Line } from '../text/lines.ts'
-import { matchesAny, patternRule, type Rule } from '../text/namedRule.ts'
+import type { SourceLine } from '../text/lines.ts'
+import { matchesAny, patternRule, type NamedRule } from '../text/namedRule.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { datesIn, monthPhrases } from '../phrases/dates.ts'
 import { deadlineOf, isDeadlineOnly } from '../phrases/deadlines.ts'
@@ -44,7 +44,7 @@ export function isDueResult(text: string): boolean {
 }
 
 /** 9月举行结对仪式 / 负责人：王芳: only an item block takes the fields below it, so a line of one dated task becomes one. */
-export function isTaskAboveFields(text: string, next: Line | undefined): boolean {
+export function isTaskAboveFields(text: string, next: SourceLine | undefined): boolean {
   if (next === undefined || !isFieldLine(next.text) || fieldsIn(text).length > 0 || /[。；;]./u.test(text))
     return false
   const [item, other] = itemsInProse(text)
@@ -123,7 +123,7 @@ const OWNER_COLUMN =
   /^(?:persons?|people|owners?|responsible(?: person)?|who|负责人|责任人|责任单位|责任部门)$/iu
 
 /** Whether the text has an owner column's name on its own line, as a table copied cell by cell does. */
-export const hasOwnerColumn = (lines: readonly Line[]): boolean =>
+export const hasOwnerColumn = (lines: readonly SourceLine[]): boolean =>
   lines.some(({ text }) => text.length <= 20 && OWNER_COLUMN.test(toSimplified(text)))
 
 const ROLE_WORDS = words`
@@ -137,7 +137,7 @@ const SEASONS = /spring|summer|autumn|fall|winter/u
 const TERMS = /j-term|(?:term|semester) \d|第?[一二上下]个?学期/u
 
 /** Lines under a month that are not tasks and do not end the month. */
-export const REMARKS: readonly Rule<string>[] = [
+export const REMARKS: readonly NamedRule<string>[] = [
   patternRule('page number or separator', '12', /^(?:\d{1,3}|[|｜/／—–-]+)$/u),
   patternRule(
     'total',
@@ -183,7 +183,7 @@ const PAGE_FOOTER = withFlags(
 )
 
 /** The indexes of page footers and running headers. A running header repeats the first line. */
-export function pageMarks(lines: readonly Line[]): ReadonlySet<number> {
+export function pageMarks(lines: readonly SourceLine[]): ReadonlySet<number> {
   const header = lines[0]?.text
   return new Set(
     lines.flatMap(({ text }, index) =>
@@ -202,7 +202,7 @@ export const DAY_RANGE =
 const WEEK_LABEL = /^第[-—~～至、一二三四五六七八九十\d]{1,7}[周週][：:\s]+\S/u
 
 /** The sections N that have lines N.1 and N.2, which are then outline numbers rather than dates. */
-export function outlineSections(lines: readonly Line[]): ReadonlySet<string> {
+export function outlineSections(lines: readonly SourceLine[]): ReadonlySet<string> {
   const labels = new Set(lines.flatMap(({ text }) => /^\d{1,2}\.[12](?!\d)/u.exec(text)?.[0] ?? []))
   const sections = [...labels].map((label) => label.slice(0, -2))
   return new Set(sections.filter((section) => labels.has(`${section}.1`) && labels.has(`${section}.2`)))
@@ -234,20 +234,20 @@ export const occasionMonths = (line: string): number[] | null =>
   WEEK_LABEL.test(narrow(line)) && itemsInProse(line).length === 0 ? [] : leadingFestivalMonths(line)
 
 /** One entry of a month list as an item; empty if it has no date. A festival's （1）（2） sub-list stays prose. */
-function listedItem(line: Line, number: TypedNumber): NewBlock[] {
+function listedItem(line: SourceLine, number: TypedNumber): NewBlock[] {
   const { lead, text } = line
   const { length } = number.text
   const isDated = datesIn(text.slice(length, length + 30))[0]?.start === 0
   const subList = isDated ? text.length : (text.search(/[（(]1[)）]/u) + 1 || text.length + 1) - 1
   if (!isDated && festivalMonth(text) === null) return []
   // 9、9月份庆祝教师节：（1）表彰新秀；（2）看望老教师。
-  if (isDated && /[:：]\s?[（(]1[)）]/u.test(text)) return datedItems(line, number)
+  if (isDated && /[:：]\s?[（(]1[)）]/u.test(text)) return datedLineTasks(line, number)
   const item = undatedItem(lead, number.text, text.slice(length, subList))
   return subList < text.length ? [item, { kind: 'paragraph', lead: '', text: text.slice(subList) }] : [item]
 }
 
 /** The items on one line of a month list, which can hold several (3、6月…；4、10月…). */
-export function listedItems(line: Line, number: TypedNumber): NewBlock[] {
+export function listedItems(line: SourceLine, number: TypedNumber): NewBlock[] {
   const entries = splitTasks(line.text).map((text, index) => {
     const own = typedNumber(text)
     return own === null ? [] : listedItem({ ...line, lead: index === 0 ? line.lead : '', text }, own)
@@ -256,7 +256,7 @@ export function listedItems(line: Line, number: TypedNumber): NewBlock[] {
 }
 
 /** The tasks of a line that starts with its own date, in a schedule without month headings. */
-export function datedItems(line: Line, number: TypedNumber | null): NewBlock[] {
+export function datedLineTasks(line: SourceLine, number: TypedNumber | null): NewBlock[] {
   const text = line.text.slice(number?.text.length ?? 0)
   const [phrase] = monthPhrases(text.slice(0, 40))
   if (phrase?.start !== 0 || phrase.end >= text.length - 1 || hasSecondDate(text)) return []

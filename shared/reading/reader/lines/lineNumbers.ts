@@ -1,9 +1,9 @@
 /** Line numbers in context: the level of a numbering style depends on the other styles in the text. */
 import { isGrand, typedNumber, type TypedNumber } from '#shared/plan/numbering/numbering.ts'
 import type { SectionKind } from '#shared/plan/plan.ts'
-import { BULLET } from '../items/schedule.ts'
-import { isAction, namesWork } from '../items/workWords.ts'
-import { type Line, UNFINISHED } from '../text/lines.ts'
+import { LEADING_BULLET } from '../items/schedule.ts'
+import { isAction, soundsLikeWork } from '../items/workWords.ts'
+import { type SourceLine, UNFINISHED } from '../text/lines.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { MAX_FIELD_LINES } from '../fields/readFields.ts'
 import { hasOtherLabel, isDetailLine } from '../phrases/details.ts'
@@ -32,7 +32,7 @@ const ENGLISH_NUMBER = withFlags(
 const MAX_ENGLISH_HEADING = 140
 
 /** Reads the numbers of these lines, including those that only their place in a list shows. */
-export function numberParserFor(lines: readonly Line[]): NumberParser {
+export function numberParserFor(lines: readonly SourceLine[]): NumberParser {
   const glued = new Map<string, TypedNumber>()
   let last: number | null = null
   for (const [index, { text }] of lines.entries()) {
@@ -45,7 +45,7 @@ export function numberParserFor(lines: readonly Line[]): NumberParser {
 }
 
 /** Picks the number parser for the styles that these lines use. */
-function styleParserFor(lines: readonly Line[]): NumberParser {
+function styleParserFor(lines: readonly SourceLine[]): NumberParser {
   const formal = lines.filter(({ text }) => isGrand(typedNumber(text)?.text ?? '')).length
   if (formal >= MIN_NUMBERED_LINES) return numberBelowFormal
   if (usesEnglishNumbers(lines)) return (text) => englishNumber(text) ?? typedNumber(text)
@@ -58,7 +58,7 @@ function styleParserFor(lines: readonly Line[]): NumberParser {
 }
 
 /** Two level-1 headings, or one with a subheading. */
-function usesEnglishNumbers(lines: readonly Line[]): boolean {
+function usesEnglishNumbers(lines: readonly SourceLine[]): boolean {
   const levels = lines.flatMap(({ text }) => englishNumber(text)?.level ?? [])
   return levels.length >= MIN_NUMBERED_LINES && levels.includes(1)
 }
@@ -97,7 +97,7 @@ function decimalNumber(text: string): TypedNumber | null {
  * among goals and costs, because elsewhere such a line is a measure that may get its text later.
  */
 export function isOutlineLeaf(
-  lines: readonly Line[],
+  lines: readonly SourceLine[],
   index: number,
   numberOf: NumberParser,
   section: SectionKind,
@@ -118,11 +118,11 @@ const DESCRIBING_LABEL =
 export function isLabelledTask(text: string): boolean {
   const [label = '', value = ''] = text.split(/[:：]\s*/u)
   const opening = /^[a-z]+(?= (?:an?|the) )/iu.exec(value)?.[0] ?? ''
-  return !DESCRIBING_LABEL.test(label) && (isAction(value.slice(0, 4)) || namesWork(opening))
+  return !DESCRIBING_LABEL.test(label) && (isAction(value.slice(0, 4)) || soundsLikeWork(opening))
 }
 
 /** 1.长跑 / 口号：…: below a numbered task, a line with any other label is one of its details. */
-function isDetailOfNumbered(lines: readonly Line[], index: number, numberOf: NumberParser): boolean {
+function isDetailOfNumbered(lines: readonly SourceLine[], index: number, numberOf: NumberParser): boolean {
   const above = lines.slice(Math.max(0, index - MAX_FIELD_LINES), index + 1)
   const task = above.findLast(
     ({ text }) => numberOf(text) !== null || !hasOtherLabel(text) || isLabelledTask(text),
@@ -139,7 +139,7 @@ function givesOnlyValues(text: string): boolean {
 }
 
 /** Whether an unnumbered line belongs to the task above it. */
-export function continuesTask(lines: readonly Line[], index: number, numberOf: NumberParser): boolean {
+export function continuesTask(lines: readonly SourceLine[], index: number, numberOf: NumberParser): boolean {
   const text = lines[index]?.text ?? ''
   if (text === UNFINISHED) return false
   if (isDetailLine(text) || givesOnlyValues(text) || completesLastTask(lines, index, numberOf)) return true
@@ -151,7 +151,7 @@ export function continuesTask(lines: readonly Line[], index: number, numberOf: N
     for (let distance = 1; distance <= MAX_CONTINUATION_LINES; distance++) {
       const other = lines[index + step * distance]?.text ?? ''
       const number = numberOf(other)
-      if (number !== null || BULLET.test(other)) return number
+      if (number !== null || LEADING_BULLET.test(other)) return number
     }
     return null
   }
@@ -162,13 +162,13 @@ export function continuesTask(lines: readonly Line[], index: number, numberOf: N
     before.level > 2 &&
     after?.level === before.level &&
     after.value === before.value + 1 &&
-    !BULLET.test(text) &&
+    !LEADING_BULLET.test(text) &&
     thirdLength(text) === 0
   )
 }
 
 /** 1、…； / 2、做好讲座，办好 / 训练。: the line supplies the full stop that the last entry lacks. */
-function completesLastTask(lines: readonly Line[], index: number, numberOf: NumberParser): boolean {
+function completesLastTask(lines: readonly SourceLine[], index: number, numberOf: NumberParser): boolean {
   const [earlier = '', last = '', own = ''] = lines.slice(index - 2, index + 1).map(({ text }) => text)
   return (
     (numberOf(last)?.value ?? 0) > 1 &&
@@ -183,7 +183,11 @@ const MAX_GROUP_LINES = 40
 const MAX_GROUP_LABEL = 24
 
 /** 1. 培训 / 1月：… / 4月：… / 2. 慰问 / 1月：…: whether a line labels the next group of months, and is not a task. */
-export function isMonthGroupLabel(lines: readonly Line[], index: number, numberOf: NumberParser): boolean {
+export function isMonthGroupLabel(
+  lines: readonly SourceLine[],
+  index: number,
+  numberOf: NumberParser,
+): boolean {
   const textAt = (at: number): string => lines[at]?.text ?? ''
   const isAboveMonth = (at: number): boolean => monthHeadingOf(textAt(at + 1)) !== null
   const number = numberOf(textAt(index))

@@ -10,12 +10,12 @@ import { isGoalLine } from '../goals/goals.ts'
 import { monthsOfLabel } from '../items/datedLists.ts'
 import { isMonthNumber } from '../items/monthNumbers.ts'
 import { MonthRun, type NewBlock, undatedItem } from '../items/monthRun.ts'
-import { recordOf } from '../items/records.ts'
-import { isListLine, routineHeadingOf } from '../items/routine.ts'
+import { taskRecordOf } from '../items/records.ts'
+import { startsWithListMarker, routineHeadingOf } from '../items/routine.ts'
 import { isSeasonalWork } from '../items/seasonalItems.ts'
 import { spacedColumns } from '../phrases/columnNames.ts'
-import { namesWork } from '../items/workWords.ts'
-import { type Line, type MarkedHeadings, UNFINISHED } from '../text/lines.ts'
+import { soundsLikeWork } from '../items/workWords.ts'
+import { type SourceLine, type MarkedHeadings, UNFINISHED } from '../text/lines.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { englishQuarter } from '../phrases/quarters.ts'
 import { isAllYear } from '../values/time.ts'
@@ -23,7 +23,7 @@ import { isTerm } from './labelHeadings.ts'
 import {
   dateLabel,
   DAY_RANGE,
-  datedItems,
+  datedLineTasks,
   hasMonthlessLabel,
   isBeforePlan,
   isContestRule,
@@ -67,7 +67,7 @@ const RUNS_ON = /^[A-Z][a-z]+ (?!(?:to|and|or|through|thru|until) [A-Z])[a-z][^:
 export class LineReader {
   readonly blocks: NewBlock[] = []
   readonly numbers = new NumberTracker()
-  private readonly lines: readonly Line[]
+  private readonly lines: readonly SourceLine[]
   private readonly marked: MarkedHeadings
   private readonly survey: Survey
   private section: SectionKind = 'other'
@@ -82,7 +82,7 @@ export class LineReader {
   /** The index of the last line that gives a field of the goal above it. */
   private lastFieldLine = -1
 
-  constructor(lines: readonly Line[], marked: MarkedHeadings) {
+  constructor(lines: readonly SourceLine[], marked: MarkedHeadings) {
     this.lines = lines
     this.marked = marked
     this.survey = surveyOf(lines, marked)
@@ -175,7 +175,7 @@ export class LineReader {
 
   /** 发展会员（目标：30人）: its labels say what it is, whatever its words look like. */
   private readLabelledGoal(
-    { lead, text, sourceLine }: Line,
+    { lead, text, sourceLine }: SourceLine,
     number: TypedNumber | null,
     index: number,
   ): boolean {
@@ -199,7 +199,7 @@ export class LineReader {
   }
 
   /** In a list of goals, a result with a deadline is a goal even without a figure. */
-  private readDueGoal({ lead, text, sourceLine }: Line, number: TypedNumber | null): boolean {
+  private readDueGoal({ lead, text, sourceLine }: SourceLine, number: TypedNumber | null): boolean {
     if (!this.isInGoalList || this.month.isOpen || (number?.level ?? 3) < 3 || this.marked.has(sourceLine))
       return false
     const prefix = number?.text ?? listMarker(text)
@@ -211,10 +211,11 @@ export class LineReader {
   }
 
   /** 活动名称：… 时间：…: a labelled record. Under a month or among goals, only one of several lines counts. */
-  private readRecord(line: Line, number: TypedNumber | null): boolean {
+  private readRecord(line: SourceLine, number: TypedNumber | null): boolean {
     const prefix = number?.text ?? ''
     const mayBeRecord = (!this.month.isOpen && this.section !== 'goals') || line.text.includes('\n')
-    const record = mayBeRecord && (number?.level ?? 3) > 2 ? recordOf(line.text.slice(prefix.length)) : null
+    const record =
+      mayBeRecord && (number?.level ?? 3) > 2 ? taskRecordOf(line.text.slice(prefix.length)) : null
     // 合唱 / 时间：每天7:00 names no other month, so the open one goes on.
     if (record !== null && this.month.includes(record.when.months)) this.month.add(line, number)
     else if (record !== null) this.month.endWithTask(line, prefix)
@@ -222,7 +223,7 @@ export class LineReader {
   }
 
   /** A month heading (三月份：), alone or followed by tasks, or a task that starts with its month. */
-  private readMonth(line: Line, number: TypedNumber | null, index: number): boolean {
+  private readMonth(line: SourceLine, number: TypedNumber | null, index: number): boolean {
     const { text } = line
     const months = line.month === undefined ? this.survey.timeHeadings.get(index) : [line.month]
     if (months !== undefined) {
@@ -245,12 +246,12 @@ export class LineReader {
       const rest = text.slice(heading.end)
       // 1. 第一季度：迎新 / 活动：茶话会 / 时间：1月: the records below have their own dates.
       const next = rest === '' ? undefined : this.lines[index + 1]
-      const headsRecords = (recordOf(next?.text ?? '')?.when.months.length ?? 0) > 0
+      const headsRecords = (taskRecordOf(next?.text ?? '')?.when.months.length ?? 0) > 0
       // April – May: Rehearsing, styled as a heading, names the list below it.
       if (
         this.marked.has(line.sourceLine) &&
-        monthsOfLabel(text.slice(skip)).length > (namesWork(rest) ? 1 : 0) &&
-        isListLine(next?.text ?? '')
+        monthsOfLabel(text.slice(skip)).length > (soundsLikeWork(rest) ? 1 : 0) &&
+        startsWithListMarker(next?.text ?? '')
       )
         return false
       if (hasNoTasks(rest.trim())) this.month.endWithParagraph(line)
@@ -282,7 +283,7 @@ export class LineReader {
   }
 
   /** A schedule line that starts with a numeric date, a school week or a festival. */
-  private readTimeLabel(line: Line, number: TypedNumber | null): boolean {
+  private readTimeLabel(line: SourceLine, number: TypedNumber | null): boolean {
     const mayBeDated = this.section === 'schedule' || DAY_RANGE.test(line.text)
     if (!mayBeDated || this.month.isOpen || (number?.level ?? 3) < 3) return false
     const prefix = number?.text ?? ''
@@ -298,7 +299,7 @@ export class LineReader {
     return months !== null
   }
 
-  private readHeading(line: Line, number: TypedNumber | null, index: number): boolean {
+  private readHeading(line: SourceLine, number: TypedNumber | null, index: number): boolean {
     const { text } = line
     const markedLevel = this.marked.get(line.sourceLine) ?? this.survey.labelHeadings.get(index) ?? 0
     if (markedLevel > 0 && text.length <= MAX_HEADING_LENGTH) {
@@ -340,7 +341,7 @@ export class LineReader {
     return true
   }
 
-  private readUnnumberedHeading(line: Line, index: number): boolean {
+  private readUnnumberedHeading(line: SourceLine, index: number): boolean {
     const { text } = line
     if (this.survey.bareNumerals.has(index) && !this.month.isOpen) {
       this.pushHeading(2, '', line, text.length)
@@ -357,7 +358,7 @@ export class LineReader {
   }
 
   /** 3. Schedule, 2、工作目标: a short line with a list-style number is a heading if it names a section. */
-  private readDeepHeading(line: Line, { text: prefix, level, value }: TypedNumber): boolean {
+  private readDeepHeading(line: SourceLine, { text: prefix, level, value }: TypedNumber): boolean {
     const rest = line.text.slice(prefix.length)
     const mayBeHeading = this.followsDeepHeading(rest, value) || (!this.month.isOpen && isDeepHeading(rest))
     // `statesWork` comes last: it is slow, and most lines are ruled out without it.
@@ -377,7 +378,7 @@ export class LineReader {
   }
 
   /** Adds the line up to `end` as a heading, and the rest as prose. */
-  private pushHeading(level: HeadingLevel, number: string, line: Line, end: number): void {
+  private pushHeading(level: HeadingLevel, number: string, line: SourceLine, end: number): void {
     this.month.end()
     this.table.end()
     const text = line.text.slice(number.length, end)
@@ -392,7 +393,7 @@ export class LineReader {
     if (end < line.text.length) this.readProse({ lead: '', text: line.text.slice(end), sourceLine: -1 }, null)
   }
 
-  private readTask(line: Line, number: TypedNumber | null, index: number): boolean {
+  private readTask(line: SourceLine, number: TypedNumber | null, index: number): boolean {
     const { text } = line
     if (this.survey.monthList.has(index) && number !== null) {
       this.month.end()
@@ -424,7 +425,7 @@ export class LineReader {
     if (!this.month.isOpen) {
       // 2、3月组织春游: as an item its number is stored apart, so it is not read as two months.
       const isTask = this.survey.monthNumbers.get(index) === 'list' && !isGoalLine(text, true)
-      const dated = this.section === 'schedule' || isTask ? datedItems(line, number) : []
+      const dated = this.section === 'schedule' || isTask ? datedLineTasks(line, number) : []
       if (
         dated.length === 0 &&
         this.section !== 'goals' &&
@@ -441,7 +442,7 @@ export class LineReader {
     return true
   }
 
-  private readProse({ lead, text }: Line, number: TypedNumber | null): void {
+  private readProse({ lead, text }: SourceLine, number: TypedNumber | null): void {
     if (spacedColumns(text) !== null) this.section = 'schedule' // 月份 活动内容 负责人: rows follow.
     // 春季举办一次书法比赛 is a task here too, and as a goal block it would give two rows.
     if (isGoalLine(text, this.section === 'goals') && !isSeasonalWork(text)) {

@@ -1,11 +1,11 @@
 /** What a line looks like, whatever it says. Headings and closing lines are found where the shape changes. */
 import { memoize } from '#shared/plan/lib/memoize.ts'
 import { sectionKind } from '../front/sections.ts'
-import { isListLine } from '../items/routine.ts'
-import { isAction, namesWork } from '../items/workWords.ts'
+import { startsWithListMarker } from '../items/routine.ts'
+import { isAction, soundsLikeWork } from '../items/workWords.ts'
 import { datesIn } from '../phrases/dates.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
-import { sumsIn } from '../values/proseSums.ts'
+import { sumsInProse } from '../values/proseSums.ts'
 import { statesWork } from './lineKinds.ts'
 import { monthsOfTimeLine } from './timeHeadings.ts'
 
@@ -25,7 +25,7 @@ export const namesSection = (text: string): boolean =>
   sectionKind(text) !== 'measures' &&
   !isAction(text) &&
   !/^\w+ (?:the|an?|next|our) /u.test(text) &&
-  (sectionKind(text) === 'schedule' || !namesWork(text)) &&
+  (sectionKind(text) === 'schedule' || !soundsLikeWork(text)) &&
   datesIn(text).length === 0
 
 export const isLabel = (text: string): boolean =>
@@ -35,9 +35,9 @@ export const shapeOfLine = memoize((text): LineShape => {
   const month = monthHeadingOf(text)
   if (month?.length === text.length || monthsOfTimeLine(text)) return 'month'
   if (month ?? leadingMonth(text, true)) return 'monthLine'
-  if (isListLine(text) || /^(?:[a-h]|[ivx]{1,4})[.)] /u.test(text)) return 'list'
+  if (startsWithListMarker(text) || /^(?:[a-h]|[ivx]{1,4})[.)] /u.test(text)) return 'list'
   if (isLabel(text) && !/\d/u.test(text.replace(/\b20\d\d(?:[-/]\d+)?/u, ''))) return 'label'
   if (isSentence(text)) return 'sentence'
   if (datesIn(text).length > 0) return 'dated'
-  return sumsIn(text).length > 0 || /\d\d$/u.test(text) ? 'money' : 'fragment'
+  return sumsInProse(text).length > 0 || /\d\d$/u.test(text) ? 'money' : 'fragment'
 })

@@ -2,11 +2,11 @@
 import { tailsIn } from '#shared/plan/fields/fields.ts'
 import { typedNumber, type TypedNumber } from '#shared/plan/numbering/numbering.ts'
 import type { SectionKind } from '#shared/plan/plan.ts'
-import { isCollectionTitle, titleOf } from '../front/front.ts'
+import { isCollectionTitle, cleanedTitle } from '../front/front.ts'
 import { isAddressee, isNoticeTitle } from '../front/notice.ts'
 import { isGoalsTitle, isStage, isTitle, sectionKind } from '../front/sections.ts'
 import { headerColumns, spacedColumns } from '../phrases/columnNames.ts'
-import { type Line, TABLE } from '../text/lines.ts'
+import { type SourceLine, TABLE } from '../text/lines.ts'
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 import { datesIn } from '../phrases/dates.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
@@ -20,7 +20,7 @@ const HALF_YEAR = 6
 /** Punctuation, or a web page's metadata (作者, 首页). */
 const NOT_IN_TITLE = /[，,。；;：:|]|\d{4}-\d|作者|来源|发布|时间|您的位置|首页/u
 
-const couldBeTitle = ({ text }: Line): boolean =>
+const couldBeTitle = ({ text }: SourceLine): boolean =>
   text.length >= 6 &&
   text.length <= 30 &&
   !/^[•·●○–—-]\s/u.test(text) &&
@@ -45,7 +45,7 @@ const namesYearOrBody = (text: string): boolean =>
   !statesWork(text, false)
 
 /** The index of the title, or -1: a line like …计划, else a notice's, else the last short line before the body. */
-export function titleIndex(lines: readonly Line[]): number {
+export function titleIndex(lines: readonly SourceLine[]): number {
   const month = lines.findIndex(({ text }, index) => {
     const heading = monthHeadingOf(text)
     // 下半年工会工作计划 is the title, not a month heading.
@@ -60,7 +60,7 @@ export function titleIndex(lines: readonly Line[]): number {
   const caption = first.findIndex(({ text }, at) => lines[at + 1]?.text === TABLE || /^表\s?\d/u.test(text))
   if (opening >= 0 && caption > opening) first.splice(caption)
   const titles = first.flatMap(({ text }, index) =>
-    typedNumber(titleOf(text)) === null && isTitle(text) && !isScheduleHeading(text) ? [index] : [],
+    typedNumber(cleanedTitle(text)) === null && isTitle(text) && !isScheduleHeading(text) ? [index] : [],
   )
   // 老年协会计划【汇编3篇】 / … / 老年协会活动计划【第一篇】: prefer the plan's title to the collection's.
   const title = titles.find((index) => !isCollectionTitle(first[index]?.text ?? '')) ?? titles[0]
@@ -72,7 +72,8 @@ export function titleIndex(lines: readonly Line[]): number {
   if (goals >= 0) return goals
   const notice = first.findIndex(
     (line, index) =>
-      isNoticeTitle(titleOf(line.text)) || (couldBeTitle(line) && isAddressee(first[index + 1]?.text ?? '')),
+      isNoticeTitle(cleanedTitle(line.text)) ||
+      (couldBeTitle(line) && isAddressee(first[index + 1]?.text ?? '')),
   )
   if (notice >= 0) return notice
   const body = first.findIndex(({ text }) => text.length > 40)
@@ -98,7 +99,7 @@ export function continuesSentence(
   expected: number,
   text: string,
 ): boolean {
-  if (above === '' || level === 3 || isTitle(above) || titleOf(above) === '') return false
+  if (above === '' || level === 3 || isTitle(above) || cleanedTitle(above) === '') return false
   if (endsMidSentence(above)) return true
   // 7. 出版专刊 / 二、活动安排：, in an excerpt.
   if (typedNumber(above) !== null && /^.{4,20}[:：]$/u.test(text)) return false
@@ -196,7 +197,7 @@ const isScheduleHeading = (text: string): boolean =>
       sectionKind(text) === 'schedule'))
 
 /** 2026年安全工作行事历, right above a first month or a table header: a schedule's own title. */
-const isScheduleTitle = (text: string, next: Line = { lead: '', text: '', sourceLine: -1 }): boolean =>
+const isScheduleTitle = (text: string, next: SourceLine = { lead: '', text: '', sourceLine: -1 }): boolean =>
   /\p{Script=Han}/u.test(text) &&
   isTitle(text) &&
   sectionKind(text) === 'schedule' &&
@@ -225,7 +226,7 @@ const startsListOrParagraph = (text: string): boolean =>
 /** Whether a whole unnumbered line is a heading, even under an open month. A repeated title is not. */
 export const isWholeLineHeading = (
   text: string,
-  next: Line | undefined,
+  next: SourceLine | undefined,
   title: string | undefined,
 ): boolean =>
   isScheduleHeading(text) ||

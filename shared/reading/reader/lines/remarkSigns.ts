@@ -1,7 +1,7 @@
 /** Weighs the evidence that a line in a list or under a month is a remark or a total, and none of its entries. */
 import { isIssuer } from '../front/signature.ts'
 import { remarkSign } from '../items/remarks.ts'
-import { namesWork, startsWithAction } from '../items/workWords.ts'
+import { soundsLikeWork, startsWithAction } from '../items/workWords.ts'
 import { datesIn } from '../phrases/dates.ts'
 import { hasOtherLabel } from '../phrases/details.ts'
 import { frequencyIn } from '../phrases/recurrence.ts'
@@ -57,7 +57,7 @@ const SIGNS: readonly Sign<Place>[] = [
   [1, 'is the last line', ({ isLast }) => isLast],
   [3, 'signs the plan', ({ text, isLast }) => isLast && isIssuer(text) && text.startsWith('The ')],
   [-2, 'is a single Chinese clause', ({ text }) => /^[^，]+。$/u.test(text) && !remarkSign(text)],
-  [-2, 'names work', ({ text }) => namesWork(text)],
+  [-2, 'names work', ({ text }) => soundsLikeWork(text)],
   [-4, 'starts with a verb', ({ text }) => startsWithAction(text)],
   [-4, 'has a time', ({ text }) => datesIn(text).length > 0 || frequencyIn(text) !== null],
   [-3, 'ends with a note', ({ text }) => /.[（(].*[)）]$/u.test(text)],

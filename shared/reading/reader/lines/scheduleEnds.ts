@@ -3,8 +3,8 @@ import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { narrow } from '#shared/plan/numbering/numerals.ts'
 import { eventOfRules, RULES_NOUNS } from '../items/eventRules.ts'
 import { routineHeadingOf } from '../items/routine.ts'
-import type { Line } from '../text/lines.ts'
-import { matchesAny, patternRule, type Rule } from '../text/namedRule.ts'
+import type { SourceLine } from '../text/lines.ts'
+import { matchesAny, patternRule, type NamedRule } from '../text/namedRule.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { isAuthorLine, isSigningDate } from '../phrases/details.ts'
 import { APPROVAL, DOCUMENT_LABEL, englishDate } from '../phrases/english.ts'
@@ -65,7 +65,7 @@ const WEB_PAGE_OPENERS = [
 const CLOSING_TEXT = withFlags('i', pattern`^${[CLOSING_OPENERS, WEB_PAGE_OPENERS]}`, '正在阅读')
 
 /** Lines that end a schedule, instead of being a task of its last month. */
-export const SCHEDULE_ENDS: readonly Rule<string>[] = [
+export const SCHEDULE_ENDS: readonly NamedRule<string>[] = [
   { name: 'date', example: '2026年1月5日', matches: (text) => DATE_LINE.test(narrow(text)) },
   { name: 'English date', example: 'January 5, 2026', matches: (text) => englishDate(text) !== null },
   patternRule('approval', 'Approved by the board', APPROVAL),
@@ -96,7 +96,7 @@ export const SCHEDULE_ENDS: readonly Rule<string>[] = [
   },
 ]
 
-export const endsSchedule = (text: string, next?: Line): boolean =>
+export const endsSchedule = (text: string, next?: SourceLine): boolean =>
   matchesAny(SCHEDULE_ENDS, text) ||
   // 制定人：王芳 / 日期：2026年2月10日
   (isAuthorLine(text) && isSigningDate(next?.text ?? '')) ||

@@ -5,7 +5,7 @@ import { signingMonthLine } from '../front/signingMonth.ts'
 import { isMonthNumber, monthNumbers, type MonthNumbers } from '../items/monthNumbers.ts'
 import { type MonthList, monthListLines } from '../items/schedule.ts'
 import { conventionsOf } from '../phrases/conventions.ts'
-import type { Line, LineRange, MarkedHeadings } from '../text/lines.ts'
+import type { SourceLine, LineRange, MarkedHeadings } from '../text/lines.ts'
 import { closingLines } from './closingLines.ts'
 import { labelHeadings } from './labelHeadings.ts'
 import { hasOwnerColumn, outlineSections, pageMarks } from './lineKinds.ts'
@@ -34,13 +34,13 @@ export type Survey = {
   review: LineRange | null
 }
 
-export function surveyOf(lines: readonly Line[], marked: MarkedHeadings): Survey {
+export function surveyOf(lines: readonly SourceLine[], marked: MarkedHeadings): Survey {
   const markedTitle = lines.findIndex(({ sourceLine }) => marked.get(sourceLine) === 0)
   const title = markedTitle < 0 ? titleIndex(lines) : markedTitle
   const unnumbered = unnumberedHeadings(lines, title)
   const numberOf = numberParserFor(lines)
   const months = monthNumbers(lines, numberOf)
-  const isOutlined = ({ text, sourceLine, kind }: Line, index: number): boolean =>
+  const isOutlined = ({ text, sourceLine, kind }: SourceLine, index: number): boolean =>
     index !== title &&
     ((marked.has(sourceLine) && !kind) || ((numberOf(text)?.level ?? 3) < 3 && !isMonthNumber(months, index)))
   const headings = lines.map(

@@ -9,7 +9,7 @@ import {
   monthCellOf,
   spacedColumns,
 } from '../phrases/columnNames.ts'
-import { type Line, TABLE } from '../text/lines.ts'
+import { type SourceLine, TABLE } from '../text/lines.ts'
 import { whenOf } from '../phrases/when.ts'
 
 /** A row that a repair joined from one cell per line. */
@@ -36,7 +36,7 @@ export class TableLines {
   }
 
   /** Returns whether the line is a header or a row. Only the first row of a month needs to name it. */
-  read(line: Line): boolean {
+  read(line: SourceLine): boolean {
     const { text } = line
     const header = headerColumns(text) ?? spacedHeader(text)
     if (header !== null || text === TABLE) {

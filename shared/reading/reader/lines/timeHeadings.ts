@@ -2,7 +2,7 @@
 import { memoize } from '#shared/plan/lib/memoize.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
-import type { Line } from '../text/lines.ts'
+import type { SourceLine } from '../text/lines.ts'
 import { parseTime } from '../values/time.ts'
 
 const MAX_LENGTH = 32
@@ -26,7 +26,7 @@ const isPlainMonth = (text: string): boolean => monthHeadingOf(text)?.length ===
  * by cell a time follows its task, so the first must be a month's name or stand right below a heading.
  */
 export function timeHeadings(
-  lines: readonly Line[],
+  lines: readonly SourceLine[],
   isHeading: (index: number) => boolean,
 ): ReadonlyMap<number, readonly number[]> {
   const found = lines.flatMap(({ text }, index) => {

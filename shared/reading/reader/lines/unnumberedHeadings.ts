@@ -1,8 +1,8 @@
 /** Headings in a text that numbers none: short lines with a blank line above and their text right below. */
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
-import { valueOf } from '#shared/plan/numbering/numerals.ts'
+import { numeralValue } from '#shared/plan/numbering/numerals.ts'
 import { sectionKind } from '../front/sections.ts'
-import type { Line } from '../text/lines.ts'
+import type { SourceLine } from '../text/lines.ts'
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 
@@ -32,10 +32,10 @@ const SIGNATURE_LINES = 3
 /** A single candidate is too weak, unless it names goals (几点小目标). */
 const MIN_HEADINGS = 2
 
-const breaksBefore = (line: Line | undefined): number => (line?.lead.split('\n').length ?? 1) - 1
+const breaksBefore = (line: SourceLine | undefined): number => (line?.lead.split('\n').length ?? 1) - 1
 
 /** The indexes of such headings after the title. */
-export function unnumberedHeadings(lines: readonly Line[], titleIndex: number): ReadonlySet<number> {
+export function unnumberedHeadings(lines: readonly SourceLine[], titleIndex: number): ReadonlySet<number> {
   if (lines.some(({ text }) => (typedNumber(text)?.level ?? 3) < 3)) return new Set()
   const months = lines.flatMap(({ text }, index) => (monthHeadingOf(text) === null ? [] : [index]))
   const [firstMonth = Infinity] = months
@@ -75,9 +75,9 @@ const BARE_NUMERAL =
   /^([一二三四五六七八九])\s?(?![是要个次年月季项、.．十])\p{Script=Han}[^，,。；;：:]{3,24}$/u
 
 /** 一做好慰问 / 1、… / 二办好活动 / 1、…: headings whose numerals lost their brackets, each above its own list. */
-export function bareNumeralHeadings(lines: readonly Line[]): ReadonlySet<number> {
+export function bareNumeralHeadings(lines: readonly SourceLine[]): ReadonlySet<number> {
   const found = lines.flatMap(({ text }, index) => {
-    const value = valueOf(BARE_NUMERAL.exec(text)?.[1] ?? '')
+    const value = numeralValue(BARE_NUMERAL.exec(text)?.[1] ?? '')
     const next = value ? typedNumber(lines[index + 1]?.text ?? '') : null
     return value && next?.value === 1 && next.level > 2 ? [{ index, value }] : []
   })

@@ -7,7 +7,7 @@ import { pattern, withFlags } from '../text/patterns.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { NAMES_BUDGET } from '../values/budgetWords.ts'
 import { parseMoney } from '../values/money.ts'
-import { moneyIn, type Sum, sumsIn } from '../values/proseSums.ts'
+import { moneyIn, type ProseSum, sumsInProse } from '../values/proseSums.ts'
 import { partialDoubt } from '../values/englishNumbers.ts'
 import { gluedDoubt } from '../values/figures.ts'
 import { withWorking } from '../values/working.ts'
@@ -49,7 +49,7 @@ const MAX_QUOTED = 4
 
 /** Several sums are accounted for if they read as one value: 每人200元，共8000元. */
 function secondSumDoubt(text: string, { value }: Amount): MonthlyItem['doubt'] {
-  const sums = sumsIn(text)
+  const sums = sumsInProse(text)
   if (sums.length < 2) return null
   const end = sums.at(-1)?.end ?? 0
   const closing = /^(?:[)）]| (?:in )?total)/u.exec(text.slice(end))?.[0] ?? ''
@@ -70,7 +70,7 @@ export function lostDashDoubt(sum: string): MonthlyItem['doubt'] {
 }
 
 /** Why a sum's figure may be wrong: it lost its dash, was partly read (€1.500), or is one of several. */
-export function figureDoubt(text: string, sum: Sum): MonthlyItem['doubt'] {
+export function figureDoubt(text: string, sum: ProseSum): MonthlyItem['doubt'] {
   const written = text.slice(sum.start, sum.end)
   const figure = /\d[\d,.]*/u.exec(written)?.[0] ?? ''
   // The grammar can also start inside a number: 12,50 euros.
@@ -87,11 +87,11 @@ export function figureDoubt(text: string, sum: Sum): MonthlyItem['doubt'] {
 const UNREAD_RATE = /^(?: ?[/／] ?\d|[/／每](?!\p{L}{2,8}[:： ]{0,2}\p{Sc}?\d)\p{L})/u
 
 /** The "issue" of "£60 an issue". The grammar knows only some nouns, and gains none because it also reads adopted plans. */
-export const unlistedRate = (text: string, { end, role }: Sum): string | undefined =>
+export const unlistedRate = (text: string, { end, role }: ProseSum): string | undefined =>
   role === 'sum' ? /^ an? ([a-z]+)/u.exec(text.slice(end, end + 24))?.[1] : undefined
 
 /** Whether a value goes on beyond the words that were read: 150元/2次/月, 每筒200元, 5 400元, CHF 2'400. */
-export function isCutShort(text: string, { start, end, role }: Sum): boolean {
+export function isCutShort(text: string, { start, end, role }: ProseSum): boolean {
   const [before, quote] = [text.slice(Math.max(0, start - 5), start), text.slice(start, end)]
   const after = text.slice(end, end + 16)
   const isPrice = role === 'sum' && !/[×xX*＊=＝]/u.test(quote)
@@ -113,7 +113,7 @@ export function amountDoubt(text: string): MonthlyItem['doubt'] {
       ? { reason: 'partial', readings: [String(sum.amount.value)] }
       : null
   // 门票：30张×60元=1800元: the words that govern a result stand before its working.
-  const worked = withWorking(text, sumsIn(text)).find(
+  const worked = withWorking(text, sumsInProse(text)).find(
     ({ result }) => result?.end === sum.end && !result.expected,
   )
   return figureDoubt(text, sum) ?? cut ?? (spendingDoubt(text, worked ?? sum) && spendingDoubt(text, sum))

@@ -1,6 +1,6 @@
 import { isFieldLine } from '#shared/plan/fields/fields.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
-import { joinLines, type Line } from '../text/lines.ts'
+import { joinLines, type SourceLine } from '../text/lines.ts'
 import { pattern, words } from '../text/patterns.ts'
 import { isDetailLine } from './details.ts'
 
@@ -41,8 +41,8 @@ export function withoutDetailLines(task: string): string {
 }
 
 /** Joins a line that only gives a time of day to the numbered task above it (1、晨跑). */
-export function joinTimeLines(lines: readonly Line[]): readonly Line[] {
-  const result: Line[] = []
+export function joinTimeLines(lines: readonly SourceLine[]): readonly SourceLine[] {
+  const result: SourceLine[] = []
   for (const line of lines) {
     const last = result.at(-1)
     const isTask =

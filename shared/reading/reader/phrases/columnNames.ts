@@ -86,7 +86,7 @@ const ROLE_PATTERNS: readonly [ColumnRole, RegExp][] = [
 export const withoutPadding = (cell: string): string => cell.trim().replace(/(?<=\p{Script=Han})\s+/gu, '')
 
 /** The role that a header cell names. */
-export const columnOf = memoize((cell): ColumnRole => {
+export const columnRoleOf = memoize((cell): ColumnRole => {
   const name = withoutPadding(toSimplified(cell))
   return ROLE_PATTERNS.find(([, regex]) => regex.test(name))?.[0] ?? 'other'
 })
@@ -118,7 +118,7 @@ export function isColumnName(cell: string): boolean {
   return (
     name.length <= (/\p{Script=Han}/u.test(name) ? 8 : 24) &&
     !/[。；;，,：:、\d]/u.test(name) &&
-    (columnOf(name) !== 'other' || isDetailColumn(name))
+    (columnRoleOf(name) !== 'other' || isDetailColumn(name))
   )
 }
 
@@ -143,7 +143,7 @@ const CATEGORY_COLUMN = /^\s*(?:工作|活动|重点)?(?:项目|項目|主题|�
 
 /** The roles of header cells; null unless there is a month column and a task column. */
 export function columnsOf(cells: readonly string[]): readonly ColumnRole[] | null {
-  const roles = cells.map(columnOf)
+  const roles = cells.map(columnRoleOf)
   // 项目 | 工作内容: beside a real task column, 项目 is only a category.
   const hasTaskColumn = roles.some((role, at) => role === 'task' && !CATEGORY_COLUMN.test(cells[at] ?? ''))
   const columns = roles.map((role, at) =>

@@ -4,8 +4,14 @@ import { pattern, withFlags } from '../text/patterns.ts'
 import { maskQuoted } from '../text/clauses.ts'
 import type { DateOrder } from '../values/time/numericDates.ts'
 import { type DateWords, englishDates } from './english.ts'
-import { type Time, wholeTime } from '../values/time.ts'
-import { DAY_NUMBER, listNumberLength, MONTH_COUNT, MONTH_NUMBER, RANGE } from '../values/time/months.ts'
+import { type TimeValue, wholeTime } from '../values/time.ts'
+import {
+  DAY_NUMBER,
+  listNumberLength,
+  MONTH_COUNT,
+  MONTH_NUMBER,
+  DATE_RANGE_JOINER,
+} from '../values/time/months.ts'
 import { normalizeText } from '../values/time/normalize.ts'
 
 /** Word puts spaces around digits: 3 月份. */
@@ -15,7 +21,7 @@ const MONTH = pattern`${MONTH_NUMBER}${MONTH_SUFFIX}?`
 /** One or more months: 七、八月份; 3—4月; 3月、6月和9月. The caller requires 月 after the last. */
 const MONTHS = withFlags(
   'g',
-  pattern`${MONTH}(?:(?: ?${[RANGE, LIST]} ?(?:[上下]半年)?)?${MONTH})*(?:(?<![月份])${MONTH_COUNT})?`,
+  pattern`${MONTH}(?:(?: ?${[DATE_RANGE_JOINER, LIST]} ?(?:[上下]半年)?)?${MONTH})*(?:(?<![月份])${MONTH_COUNT})?`,
 )
 /** Not 四月初赛 or 三月头条. */
 const EARLY = /上旬|初(?![中级赛选评审步稿定试])|头(?![脑部条])/u
@@ -24,7 +30,7 @@ const MID = /中旬|中(?![秋学小层考外医国共华央旬])/u
 const PART = pattern`^ ?的?(?:[上中]、?[上中下]旬|${EARLY}|${MID}|下旬|底|末)`
 /** A day or a range of days after a month: 5日, 10日至9月10日. */
 const DAYS = pattern`
-  ^ ?${DAY_NUMBER} ?[日号號]?(?: ?${RANGE} ?(?:${MONTH_NUMBER} ?月 ?)?${DAY_NUMBER} ?)?[日号號]`
+  ^ ?${DAY_NUMBER} ?[日号號]?(?: ?${DATE_RANGE_JOINER} ?(?:${MONTH_NUMBER} ?月 ?)?${DAY_NUMBER} ?)?[日号號]`
 
 /** Lunar dates are not calendar months: 九月初九, 农历八月. */
 const LUNAR_DAY = /^初[一二三四五六七八九十](?![次场場期届个個])/u
@@ -39,7 +45,7 @@ const ONCE_A_MONTH = /^(?:[^，,。；;份]{0,4}(?<!第)[一1](?:次|期|回|遍
 const YEAR_BEFORE = /(?:(?:19|20)\d\d|20[xX×*_]{1,2}|20\d[xX×*_]|[xX×*_]{2}|[~～]) ?年{1,2} ?$/u
 
 /** A date that names a month: 三月份, 7月8月, March to June. `time` has its words if it names days. */
-export type MonthPhrase = DateWords & Pick<Time, 'part' | 'deadline'> & { months: number[] }
+export type MonthPhrase = DateWords & Pick<TimeValue, 'part' | 'deadline'> & { months: number[] }
 
 /** A day that its month lacks (4月31日) leaves the work in that month. Proofreading points at the day. */
 const LAST_DAYS = /(?<!\d)(?:29|3\d)(?!\d)|三十一?/gu
@@ -75,7 +81,7 @@ const BYLINE =
   /[来來]源|作者|[发發][布佈表]于?(?!\p{Script=Han})|印[发發]$|(?:[阅閱][读讀]|[浏瀏][览覽]|[点點][击擊])\S{0,2}[:：\d]/u
 /** 3、2027-09-15 消防培训: a day in figures, or a range of them, that starts a Chinese line. */
 const LEADING_DAY = pattern`
-  ^(${LIST_MARKER}?)(${YEAR_FIRST}(?:\s?${RANGE}\s?${YEAR_FIRST})?)
+  ^(${LIST_MARKER}?)(${YEAR_FIRST}(?:\s?${DATE_RANGE_JOINER}\s?${YEAR_FIRST})?)
   (?=[:：，,\s]{0,3}(?!${BYLINE})[\p{Script=Han}“《（])`
 
 /** Where a text has dates that name a month, in order. Quoted names are ignored. */
@@ -122,7 +128,7 @@ const IN_BRACKETS =
 const MONTH_AND_DAY = /(?:1[0-2]|0?[1-9])[.．/](?:3[01]|[12]\d|0?[1-9])/u
 const WEEK_DATES = withFlags(
   'g',
-  pattern`(?<=[周週]\s?[（(])${MONTH_AND_DAY}(?:\s?${RANGE}\s?${MONTH_AND_DAY})?(?=[）)])`,
+  pattern`(?<=[周週]\s?[（(])${MONTH_AND_DAY}(?:\s?${DATE_RANGE_JOINER}\s?${MONTH_AND_DAY})?(?=[）)])`,
 )
 
 const datesInBrackets = (text: string): DateWords[] =>
@@ -170,4 +176,4 @@ function chineseDates(text: string): DateWords[] {
   return found
 }
 
-const RANGE_BETWEEN = pattern`^\s?(?:起|开始|開始)?\s?${RANGE}\s?$`
+const RANGE_BETWEEN = pattern`^\s?(?:起|开始|開始)?\s?${DATE_RANGE_JOINER}\s?$`

@@ -1,6 +1,6 @@
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import type { Span } from '../text/clauses.ts'
-import { MONTH, monthOf } from '../values/time/months.ts'
+import { ENGLISH_MONTH, monthOfName } from '../values/time/months.ts'
 import { type DateOrder, numericDates } from '../values/time/numericDates.ts'
 import { FULL_YEAR, twoDigits } from '../values/time/years.ts'
 
@@ -23,14 +23,14 @@ const PART =
 const ONE_DATE = withFlags(
   'g',
   pattern`
-    (?:\b${PART}[- ])?\b${WEEKDAY_NAME}?(?:(?:the )?(?<![\d.:/£$€])(${DAYS}) (?:of )?)?${MONTH}
-    (?:(?<!\d(?:st|nd|rd|th)? (?:of )?[A-Za-z.]+) (${DAYS})(?! ${MONTH}))?(?:,? ${FULL_YEAR}(?!\d))?`,
+    (?:\b${PART}[- ])?\b${WEEKDAY_NAME}?(?:(?:the )?(?<![\d.:/£$€])(${DAYS}) (?:of )?)?${ENGLISH_MONTH}
+    (?:(?<!\d(?:st|nd|rd|th)? (?:of )?[A-Za-z.]+) (${DAYS})(?! ${ENGLISH_MONTH}))?(?:,? ${FULL_YEAR}(?!\d))?`,
 )
 const JOIN = pattern`^${[RANGE, LIST]}$`
 const BEFORE_A_MONTH = words`in by of during until till before after from to through for and or & since next this every each`
 /** Context that makes May a month, since the verb is also capitalised at the start of a sentence. */
 const MAY_BEFORE = withFlags('i', pattern`(?:\b${BEFORE_A_MONTH}|early|late|mid|[-–/(|,])\s?$`)
-const MAY_AFTER = pattern`^(?:\s{2}|\t|\s*(?:$|[:：;|,.()\d–—-])|${[RANGE, LIST]}${MONTH})`
+const MAY_AFTER = pattern`^(?:\s{2}|\t|\s*(?:$|[:：;|,.()\d–—-])|${[RANGE, LIST]}${ENGLISH_MONTH})`
 
 /** November's dinner: the month is a part of the task's name. */
 export const POSSESSIVE = /^['’]s\b/iu
@@ -70,9 +70,9 @@ export function englishDates(text: string, order: DateOrder | null = null): Date
   return found
 }
 
-const PERIOD_END = pattern`(?:${ANY_DAY} )?(${MONTH})(?: ${ANY_DAY})?,? (${FULL_YEAR})`
-const PERIOD = pattern`(?:${ANY_DAY} )?(${MONTH})(?: ${ANY_DAY})?(?:,? (${FULL_YEAR}))?${RANGE}${PERIOD_END}`
-const DATE = pattern`^[^\d]{0,50}?(?:${DAY} (${MONTH})|(${MONTH}) ${DAY}),? (${FULL_YEAR})\.?$`
+const PERIOD_END = pattern`(?:${ANY_DAY} )?(${ENGLISH_MONTH})(?: ${ANY_DAY})?,? (${FULL_YEAR})`
+const PERIOD = pattern`(?:${ANY_DAY} )?(${ENGLISH_MONTH})(?: ${ANY_DAY})?(?:,? (${FULL_YEAR}))?${RANGE}${PERIOD_END}`
+const DATE = pattern`^[^\d]{0,50}?(?:${DAY} (${ENGLISH_MONTH})|(${ENGLISH_MONTH}) ${DAY}),? (${FULL_YEAR})\.?$`
 
 const MIN_PERIOD_MONTHS = 5
 
@@ -81,11 +81,11 @@ export function englishPeriod(text: string): { from: string; to: string; text: s
   const [whole, first, from, last, to] = PERIOD.exec(text) ?? []
   if (whole === undefined || first === undefined || last === undefined) return null
   // In January to December 2027 the year is that of both ends, which must then span more than one event.
-  const length = monthOf(last) - monthOf(first)
+  const length = monthOfName(last) - monthOfName(first)
   if (from === undefined && (length + 12) % 12 < MIN_PERIOD_MONTHS) return null
   return {
-    from: `${from ?? Number(to) - (length < 0 ? 1 : 0)}-${twoDigits(monthOf(first))}`,
-    to: `${to}-${twoDigits(monthOf(last))}`,
+    from: `${from ?? Number(to) - (length < 0 ? 1 : 0)}-${twoDigits(monthOfName(first))}`,
+    to: `${to}-${twoDigits(monthOfName(last))}`,
     text: whole,
   }
 }
@@ -94,7 +94,7 @@ const SIGNING_VERBS = words`approved adopted agreed ratified signed prepared iss
 /** Approved by the board, Adopted on …: a line about the plan itself. */
 export const APPROVAL = withFlags(
   'i',
-  pattern`^(?:(?:last|date|(?:this )?plan) )?${SIGNING_VERBS}(?: (?:by|on|at|in|unanimously)\b|\s?:| \d| ${MONTH})`,
+  pattern`^(?:(?:last|date|(?:this )?plan) )?${SIGNING_VERBS}(?: (?:by|on|at|in|unanimously)\b|\s?:| \d| ${ENGLISH_MONTH})`,
 )
 /** Period: …, Next review: …. */
 export const DOCUMENT_LABEL = withFlags(
@@ -110,5 +110,5 @@ const DATES_EVENT =
 export function englishDate(line: string): string | null {
   const [whole, day, month, other, otherDay, year] = DATE.exec(line) ?? []
   if (whole === undefined || (DATES_EVENT.test(line) && !APPROVAL.test(line))) return null
-  return `${year}-${twoDigits(monthOf(month ?? other ?? ''))}-${twoDigits(day ?? otherDay ?? '')}`
+  return `${year}-${twoDigits(monthOfName(month ?? other ?? ''))}-${twoDigits(day ?? otherDay ?? '')}`
 }

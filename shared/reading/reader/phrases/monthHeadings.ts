@@ -21,13 +21,13 @@ const HEADING_END = pattern`^[】\])）”"]?${HEADING_WORDS}\s*${HEADING_SEPARA
 /** What may follow the month of an English heading: July (school office closed), March, Board Meeting:. */
 const ENGLISH_HEADING = /^(?:\s?\([^()]{1,60}\)|,\s[^.:;]{1,50}(?=:))?\s?[:–—-]?$/u
 
-export type MonthHeading = { length: number; months: number[]; part: Part | null }
+export type ParsedMonthHeading = { length: number; months: number[]; part: Part | null }
 
 /**
  * The month phrase that starts a line of running text (一月份召开会议), or null. Outside a schedule it needs 份,
  * which tells it from a date; inside one 3月组织春游 is enough.
  */
-export function leadingMonth(line: string, isInSchedule: boolean): MonthHeading | null {
+export function leadingMonth(line: string, isInSchedule: boolean): ParsedMonthHeading | null {
   const [first] = monthPhrases(line.slice(0, 40))
   if (first === undefined || first.start !== 0 || first.time !== null || first.end === line.length)
     return null
@@ -54,7 +54,7 @@ const hasDay = ({ time }: MonthPhrase): boolean =>
 const WEEK_HEADING = /^第?[一二三四五六七八九十\d]{1,3}[周週]\s?[（(][^（）()]{4,24}[)）]\s?[：:]?$/u
 
 /** The month heading that starts a line (三月份：, 四月下旬, 9月, 第一季度：); null if the text runs on. */
-export function monthHeadingOf(line: string): MonthHeading | null {
+export function monthHeadingOf(line: string): ParsedMonthHeading | null {
   if (!HEADING_START.test(line)) return null
   const head = line.slice(0, 60)
   const phrases = monthPhrases(head)

@@ -10,7 +10,7 @@ import {
   wholeFrequency,
 } from '../values/time/frequencyRules.ts'
 import { NTH as ORDINAL } from '../values/time/rules.ts'
-import { MAX_VALUE_LENGTH } from '../values/time/tokens.ts'
+import { MAX_TIME_LENGTH } from '../values/time/tokens.ts'
 
 export type { Recurrence }
 
@@ -102,7 +102,7 @@ const LATER_EXCEPTION =
 /** The frequency whose interval starts at an offset, with the words before it that belong to it. */
 function frequencyAround(text: string, at: number): Frequency | null {
   const start = at - (BEFORE_INTERVAL.exec(text.slice(Math.max(0, at - 40), at))?.[0].length ?? 0)
-  const recurrence = leadingFrequency(text.slice(start, start + MAX_VALUE_LENGTH))
+  const recurrence = leadingFrequency(text.slice(start, start + MAX_TIME_LENGTH))
   return recurrence && { start, end: start + recurrence.text.length, text: recurrence.text, recurrence }
 }
 
@@ -121,7 +121,7 @@ const OWN_COUNT = pattern`^(?:${ONCE}|${VERB_AND_TIMES}|月|度|一)`
 function chineseFrequency(written: string, masked: string, match: RegExpExecArray): Frequency {
   const { 0: interval, 1: bare, index } = match
   const intervalEnd = index + interval.length
-  const after = (end: number): string => masked.slice(end, end + MAX_VALUE_LENGTH)
+  const after = (end: number): string => masked.slice(end, end + MAX_TIME_LENGTH)
   // The grammar reads a bare interval as it would with 每.
   const found = bare === undefined ? frequencyAround(masked, index) : null
   const read = bare === undefined ? (found?.recurrence ?? null) : wholeFrequency(`每${bare}`)

@@ -4,7 +4,7 @@ import { pattern, withFlags, words } from '../text/patterns.ts'
 import { BUDGET_NOUNS, BUDGET_WORD } from '../values/budgetWords.ts'
 import { isNeutral } from '../values/freeWords.ts'
 import { BOUND_BEFORE, plainForm } from '../values/numbers.ts'
-import { moneyIn, type Sum } from '../values/proseSums.ts'
+import { moneyIn, type ProseSum } from '../values/proseSums.ts'
 import { isBarePrice, isKnownCost } from './knownCost.ts'
 
 /** Between a word for spending and its sum: 预算约为, a budget of up to. */
@@ -63,14 +63,17 @@ const CONTEXT = 40
 const LEADING_DATE = /^.*(?:[\d一二三四五六七八九十](?:月份?|[日号])|全年)/u
 
 /** `before` is the part of `lead` that is in the sum's clause. */
-function wordsAround(written: string, { start, end }: Sum): { lead: string; before: string; after: string } {
+function wordsAround(
+  written: string,
+  { start, end }: ProseSum,
+): { lead: string; before: string; after: string } {
   const lead = plainForm(written.slice(Math.max(0, start - CONTEXT), start))
   const [after = ''] = plainForm(written.slice(end, end + CONTEXT)).split(/[。\n]|\. /u)
   return { lead, before: lead.split(/[，,。;(\n]|\. /u).at(-1) ?? '', after }
 }
 
 /** Whether a sum's clause has a sign that it is spent, perhaps on each of several things. */
-export function isSpent(written: string, sum: Sum): boolean {
+export function isSpent(written: string, sum: ProseSum): boolean {
   const { lead, before, after } = wordsAround(written, sum)
   if (NO_COST.test(before) || QUALIFIES.test(after)) return false
   if (sum.role !== 'sum') return sum.role !== 'difference'
@@ -83,24 +86,24 @@ export function isSpent(written: string, sum: Sum): boolean {
 }
 
 /** A sum's sentence, in plain form: the words before the sum, its own, and those after it. */
-function sentenceParts(written: string, sum: Sum): [lead: string, sum: string, after: string] {
+function sentenceParts(written: string, sum: ProseSum): [lead: string, sum: string, after: string] {
   const { lead, after } = wordsAround(written, sum)
   return [lead.split(/[。\n]|\. /u).at(-1) ?? '', plainForm(written.slice(sum.start, sum.end)), after]
 }
 
 /** Whether a sum counts without asking: it is spent, and no unknown word may make it something else. */
-export const isCost = (written: string, sum: Sum): boolean =>
+export const isCost = (written: string, sum: ProseSum): boolean =>
   isSpent(written, sum) && isKnownCost(...sentenceParts(written, sum))
 
 /** Whether no word governs a task's sum, or only a limit does. A minimum is more often a target. */
-function isTaskPrice(written: string, sum: Sum): boolean {
+function isTaskPrice(written: string, sum: ProseSum): boolean {
   if (sum.role !== 'sum' || sum.amount.comparator === '>=' || sum.start >= CONTEXT) return false
   const parts = sentenceParts(written, sum)
   return !NO_COST.test(parts.join('')) && isBarePrice(...parts)
 }
 
 /** Whether a sum is a threshold, a price for each of several things, or covers work that is listed elsewhere. */
-export function isQualified(written: string, sum: Sum): boolean {
+export function isQualified(written: string, sum: ProseSum): boolean {
   const { before, after } = wordsAround(written, sum)
   return QUALIFIES.test(after) || COVERS_OTHERS.test(after) || (sum.role === 'sum' && FOR_EACH.test(before))
 }

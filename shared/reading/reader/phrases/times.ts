@@ -2,11 +2,11 @@
 import { maskQuoted, type Span } from '../text/clauses.ts'
 import { pattern, withFlags } from '../text/patterns.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { STATED_YEAR, type Time, type TimeConventions, wholeTime } from '../values/time.ts'
+import { STATED_YEAR, type TimeValue, type TimeConventions, wholeTime } from '../values/time.ts'
 import { FESTIVALS } from '../values/time/festivals.ts'
 import { numericDates } from '../values/time/numericDates.ts'
 import { TIME_RULES } from '../values/time/rules.ts'
-import { tokensOf } from '../values/time/tokens.ts'
+import { timeTokensOf } from '../values/time/tokens.ts'
 import { ENGLISH_QUARTER, YEAR_PARTS } from '../values/time/yearParts.ts'
 import { YEAR } from '../values/time/years.ts'
 import { datesIn } from './dates.ts'
@@ -48,13 +48,13 @@ function timeAt(
   anchor: Span,
   from: number,
   conventions: TimeConventions,
-): (Span & { time: Time }) | null {
+): (Span & { time: TimeValue }) | null {
   const prefix = PREFIX.exec(text.slice(Math.max(from, anchor.start - 12), anchor.start))?.[0] ?? ''
   const start = anchor.start - prefix.length
   const length = anchor.end - start
   const rest = toSimplified(text.slice(start, anchor.end + 40))
   const ends = [length]
-  const tokens = tokensOf(rest, TIME_RULES, conventions).filter(({ end }) => end > length)
+  const tokens = timeTokensOf(rest, TIME_RULES, conventions).filter(({ end }) => end > length)
   for (const { date, role, start: at, end } of tokens.slice(0, MAX_EXTRA_TOKENS)) {
     const word = rest.slice(at, end)
     const leaves =
@@ -81,8 +81,8 @@ const isExcepted = (text: string, { start, end }: Span): boolean =>
   )
 
 /** The times in running text, in order. Parsing a span gives its time. */
-export function timesIn(text: string, conventions: TimeConventions = {}): (Span & { time: Time })[] {
-  const found: (Span & { time: Time })[] = []
+export function timesIn(text: string, conventions: TimeConventions = {}): (Span & { time: TimeValue })[] {
+  const found: (Span & { time: TimeValue })[] = []
   for (const anchor of anchorsIn(text, conventions)) {
     const from = found.at(-1)?.end ?? 0
     const time = anchor.start < from ? null : timeAt(text, anchor, from, conventions)

@@ -2,7 +2,7 @@ import { memoize } from '#shared/plan/lib/memoize.ts'
 import type { Part } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { parseFrequency } from '../values/frequency.ts'
-import { parseTime, type Time } from '../values/time.ts'
+import { parseTime, type TimeValue } from '../values/time.ts'
 import { timesIn } from './times.ts'
 import { datesIn } from './dates.ts'
 import { monthHeadingOf } from './monthHeadings.ts'
@@ -41,7 +41,7 @@ const withoutBrackets = (text: string): string => text.replace(/[（(][^（()）
  * The time of a cell or a heading. A label or a name may stand beside it (第2周 3月8日, 三月（妇女月）), but nothing that
  * adds to the time or changes it.
  */
-export const timeInCell = memoize((cell): Time | null => {
+export const timeInCell = memoize((cell): TimeValue | null => {
   // An English table's dates are spelled out before it is read.
   const whole = parseTime(cell, { isEnglish: false })
   if (whole !== null) return whole.months === null || /^\s*\d{4}\s*$/u.test(cell) ? null : whole
@@ -75,7 +75,7 @@ export function whenOf(cell: string): When | null {
 }
 
 /** The day or days in a time cell, as an item's `time` gives them (9月10日, 9月1日—9月5日); null if it has none. */
-export const daysOf = (cell: string): string | null => timeInCell(cell)?.time ?? null
+export const daysInCell = (cell: string): string | null => timeInCell(cell)?.time ?? null
 
 /** The longest label that is not a month: 全年：, 每季度：. */
 const MAX_LABEL_LENGTH = 6

@@ -1,7 +1,7 @@
 /** Tables copied as one cell per line: joins the cells of each row into one line. */
 import type { ColumnRole } from '#shared/plan/blocks/block.ts'
 import { columnsOf, isColumnName } from '../phrases/columnNames.ts'
-import { joinLines, type Line, type LineRange, TABLE } from '../text/lines.ts'
+import { joinLines, type SourceLine, type LineRange, TABLE } from '../text/lines.ts'
 import { pattern } from '../text/patterns.ts'
 import { whenOf } from '../phrases/when.ts'
 import { gridRows, type JoinedTable, MAX_TABLE_LINES } from './gridRows.ts'
@@ -14,14 +14,14 @@ const MAX_NUMBERED_COLUMNS = 13
 const MIN_HEADER_CELLS = 3
 
 /** A cell's text without the bars around it. */
-function cellText(line: Line | undefined): string {
+function cellText(line: SourceLine | undefined): string {
   const text = line?.text.trim() ?? ''
   const start = /^[|｜]/u.test(text) ? 1 : 0
   return text.slice(start, /[|｜]$/u.test(text) ? -1 : undefined).trim()
 }
 
 /** The number of lines from `from` that form a schedule header; 0 for none. */
-function headerWidth(lines: readonly Line[], from: number): number {
+function headerWidth(lines: readonly SourceLine[], from: number): number {
   // After 序号, all that comes before the first row's number is the header, whether or not its names are known.
   const names = /^(?:[序编編][号號]|no\.?|#)$/iu.test(cellText(lines[from]))
     ? lines.slice(from, from + MAX_NUMBERED_COLUMNS)
@@ -45,7 +45,7 @@ const CELL_FORMATS: Partial<Record<ColumnRole, RegExp>> = {
   amount: pattern`^(?:[\d,.]+\s?[万萬]?元?|${BLANK})$`,
 }
 
-const fitsColumns = (cells: readonly Line[], columns: readonly ColumnRole[]): boolean =>
+const fitsColumns = (cells: readonly SourceLine[], columns: readonly ColumnRole[]): boolean =>
   cells.length === columns.length &&
   cells.every(
     (cell, at) =>
@@ -56,7 +56,7 @@ const fitsColumns = (cells: readonly Line[], columns: readonly ColumnRole[]): bo
 
 /** 3月 | 春游 | 女工部 | 2000, then 家访 | 德育处 | 500: rows under a merged month cell lack that cell. */
 function mergedMonthRows(
-  lines: readonly Line[],
+  lines: readonly SourceLine[],
   from: number,
   columns: readonly ColumnRole[],
   isDatedRow: (at: number) => boolean,
@@ -78,7 +78,11 @@ function mergedMonthRows(
 }
 
 /** Rows that have every cell, or lack only a merged month cell. */
-function regularRows(lines: readonly Line[], from: number, columns: readonly ColumnRole[]): LineRange[] {
+function regularRows(
+  lines: readonly SourceLine[],
+  from: number,
+  columns: readonly ColumnRole[],
+): LineRange[] {
   const month = columns.indexOf('month')
   const isDatedRow = (at: number): boolean => {
     const cells = lines.slice(at, at + columns.length)
@@ -94,7 +98,11 @@ function regularRows(lines: readonly Line[], from: number, columns: readonly Col
 }
 
 /** 序号 | 内容 | 时间 | 备注, where trailing cells can be missing: a row runs up to the next row's number. */
-function numberedRows(lines: readonly Line[], from: number, columns: readonly ColumnRole[]): LineRange[] {
+function numberedRows(
+  lines: readonly SourceLine[],
+  from: number,
+  columns: readonly ColumnRole[],
+): LineRange[] {
   const month = columns.indexOf('month')
   const task = columns.indexOf('task')
   const hasNumber = (at: number, row: number): boolean => cellText(lines[at]) === String(row)
@@ -121,7 +129,7 @@ function numberedRows(lines: readonly Line[], from: number, columns: readonly Co
 }
 
 /** Joins a row's cells. In a numbered row without a month, the number moves into the lead. */
-function joinRow(cells: readonly Line[], columns: readonly ColumnRole[]): Line {
+function joinRow(cells: readonly SourceLine[], columns: readonly ColumnRole[]): SourceLine {
   if (columns[0] === 'month' && cells.length < columns.length)
     return { ...joinLines(cells), sharesMonth: true }
   const [number, ...rest] = cells
@@ -133,7 +141,7 @@ function joinRow(cells: readonly Line[], columns: readonly ColumnRole[]): Line {
 
 /** Tries each shape of table from line `from`, and takes the one that covers the most lines. */
 function longestTable(
-  lines: readonly Line[],
+  lines: readonly SourceLine[],
   from: number,
   columns: readonly ColumnRole[],
 ): JoinedTable | null {
@@ -147,8 +155,8 @@ function longestTable(
   return tables.reduce((best, one) => (one !== null && one.end > (best?.end ?? from) ? one : best), null)
 }
 
-export function joinCellLines(lines: readonly Line[]): Line[] {
-  const result: Line[] = []
+export function joinCellLines(lines: readonly SourceLine[]): SourceLine[] {
+  const result: SourceLine[] = []
   for (let at = 0; at < lines.length; at++) {
     const width = headerWidth(lines, at)
     const columns = columnsOf(lines.slice(at, at + width).map(cellText))

@@ -1,6 +1,6 @@
 /** Tables copied as one cell per line, each followed by a bar. A line of bars, one per empty cell, closes a row. */
 import { columnsOf } from '../phrases/columnNames.ts'
-import { joinRanges, type Line, type LineRange } from '../text/lines.ts'
+import { joinRanges, type SourceLine, type LineRange } from '../text/lines.ts'
 
 const ENDS_WITH_BAR = /[|｜]$/u
 const ONLY_BARS = /^[|｜\s]+$/u
@@ -10,7 +10,7 @@ const MAX_CELLS = 9
 /** The range includes the closing line. */
 type Row = LineRange & { cells: string[] }
 
-function closedRows(lines: readonly Line[]): Row[] {
+function closedRows(lines: readonly SourceLine[]): Row[] {
   const rows: Row[] = []
   let cells: string[] = []
   for (const [index, { text }] of lines.entries()) {
@@ -27,7 +27,7 @@ function closedRows(lines: readonly Line[]): Row[] {
 }
 
 /** Joins each such row into one line, if it has as many cells as a schedule header. */
-export function joinClosedRows(lines: readonly Line[]): readonly Line[] {
+export function joinClosedRows(lines: readonly SourceLine[]): readonly SourceLine[] {
   const rows = closedRows(lines)
   const headerWidths = new Set(
     rows.filter(({ cells }) => columnsOf(cells) !== null).map(({ cells }) => cells.length),

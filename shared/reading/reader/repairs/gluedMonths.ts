@@ -3,7 +3,7 @@
  * 11、年会 / 2、总结 / 21、走访 are January's two tasks and February's first.
  */
 import { spacedColumns } from '../phrases/columnNames.ts'
-import type { Line } from '../text/lines.ts'
+import type { SourceLine } from '../text/lines.ts'
 
 /** This many months in order show that the numbers are not a plain list. */
 const MIN_MONTHS = 3
@@ -37,7 +37,7 @@ function mayFollow(previous: number | undefined, month: number, isBare: boolean)
   return step >= 1 && step <= (isBare ? 1 : MAX_MONTH_STEP)
 }
 
-function gluedMonthStarts(lines: readonly Line[]): MonthStart[] {
+function gluedMonthStarts(lines: readonly SourceLine[]): MonthStart[] {
   let table: MonthStart[] = []
   const tables = [table]
   /** The number that would continue the current list of tasks. */
@@ -66,7 +66,7 @@ function gluedMonthStarts(lines: readonly Line[]): MonthStart[] {
 }
 
 /** 月份 活动名称 备注 / 1 游园会 / 2 灯谜 现场: bare numbers in a month column. */
-function bareMonthStarts(lines: readonly Line[]): MonthStart[] {
+function bareMonthStarts(lines: readonly SourceLine[]): MonthStart[] {
   const found: MonthStart[] = []
   for (const [index, { text }] of lines.entries()) {
     if (spacedColumns(text)?.[0] !== 'month') continue
@@ -80,7 +80,7 @@ function bareMonthStarts(lines: readonly Line[]): MonthStart[] {
 }
 
 /** Moves each such month onto its own line. */
-export function splitGluedMonths(lines: readonly Line[]): readonly Line[] {
+export function splitGluedMonths(lines: readonly SourceLine[]): readonly SourceLine[] {
   const months = new Map(
     [...gluedMonthStarts(lines), ...bareMonthStarts(lines)].map(({ index, month }) => [index, month]),
   )

@@ -1,20 +1,24 @@
 /** Tables copied as one cell per line, with a blank line for each empty cell, so counting gives the column. */
 import type { ColumnRole } from '#shared/plan/blocks/block.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
-import { joinLines, type Line, TABLE } from '../text/lines.ts'
+import { joinLines, type SourceLine, TABLE } from '../text/lines.ts'
 import { whenOf } from '../phrases/when.ts'
 
 /** A table's rows, each as one line, and the index of the line after the table. */
-export type JoinedTable = { rows: Line[]; end: number }
+export type JoinedTable = { rows: SourceLine[]; end: number }
 
 const MIN_DATED_ROWS = 3
 /** Enough for a year's table. The limit keeps reading linear in a text of many headers (RULES R7). */
 export const MAX_TABLE_LINES = 400
 
-const blankLinesAbove = ({ lead }: Line): number => Math.max(0, lead.split('\n').length - 2)
+const blankLinesAbove = ({ lead }: SourceLine): number => Math.max(0, lead.split('\n').length - 2)
 
 /** A row has a task, and either a time or a month cell merged with the row above. */
-function isRow(cells: ReadonlyMap<number, Line>, columns: readonly ColumnRole[], isFirst: boolean): boolean {
+function isRow(
+  cells: ReadonlyMap<number, SourceLine>,
+  columns: readonly ColumnRole[],
+  isFirst: boolean,
+): boolean {
   const month = columns.indexOf('month')
   const task = cells.get(columns.indexOf('task'))
   const time = cells.get(month)
@@ -26,8 +30,13 @@ function isRow(cells: ReadonlyMap<number, Line>, columns: readonly ColumnRole[],
 }
 
 /** The cells of the row that starts at line `from`, by column. `firstColumn` follows the previous cell's. */
-function rowAt(lines: readonly Line[], from: number, firstColumn: number, width: number): Map<number, Line> {
-  const cells = new Map<number, Line>()
+function rowAt(
+  lines: readonly SourceLine[],
+  from: number,
+  firstColumn: number,
+  width: number,
+): Map<number, SourceLine> {
+  const cells = new Map<number, SourceLine>()
   let column = firstColumn
   for (const line of lines.slice(from, from + width)) {
     column += blankLinesAbove(line)
@@ -40,12 +49,12 @@ function rowAt(lines: readonly Line[], from: number, firstColumn: number, width:
 
 /** The table that starts at line `from`; null if the lines are not rows, or no cell is empty. */
 export function gridRows(
-  lines: readonly Line[],
+  lines: readonly SourceLine[],
   from: number,
   columns: readonly ColumnRole[],
 ): JoinedTable | null {
   const month = columns.indexOf('month')
-  const rows: Line[] = []
+  const rows: SourceLine[] = []
   let [datedRows, column, at] = [0, 0, from]
   while (at < Math.min(lines.length, from + MAX_TABLE_LINES)) {
     const cells = rowAt(lines, at, column, columns.length)

@@ -1,9 +1,9 @@
 /** Splits a plan that was copied as one long line at its headings, months and list numbers. */
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { isTitle } from '../front/sections.ts'
-import { BULLET, splitAtSpaces } from '../items/schedule.ts'
+import { LEADING_BULLET, splitAtSpaces } from '../items/schedule.ts'
 import { spacedColumns } from '../phrases/columnNames.ts'
-import type { Line } from '../text/lines.ts'
+import type { SourceLine } from '../text/lines.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
@@ -100,7 +100,9 @@ function splitBody(text: string): string[] {
   const isTable = spacedColumns((rows[0] ?? '').trim()) !== null
   return months.length === 0 || isTable
     ? rows
-    : rows.flatMap((row) => (typedNumber(row) !== null || BULLET.test(row) ? [row] : splitAtSpaces(row)))
+    : rows.flatMap((row) =>
+        typedNumber(row) !== null || LEADING_BULLET.test(row) ? [row] : splitAtSpaces(row),
+      )
 }
 
 /** Splits at the headings below `level`, recursively. `last` is the previous level-1 number. */
@@ -128,7 +130,7 @@ function headingEnd(section: string, level: number): number {
 }
 
 /** Turns the pieces of a line into lines. White space between pieces moves into the next one's lead. */
-function toLines(line: Line, pieces: readonly string[]): Line[] {
+function toLines(line: SourceLine, pieces: readonly string[]): SourceLine[] {
   if (pieces.length === 1) return [line]
   let pending = line.lead
   return pieces.flatMap((piece) => {
@@ -141,7 +143,7 @@ function toLines(line: Line, pieces: readonly string[]): Line[] {
   })
 }
 
-const splitLineAt = (line: Line, offsets: readonly number[]): Line[] =>
+const splitLineAt = (line: SourceLine, offsets: readonly number[]): SourceLine[] =>
   toLines(line, splitAt(line.text, offsets))
 
 /** The longest number or bullet before a line's first month. */
@@ -218,14 +220,14 @@ function titleEnd(text: string): number[] {
 const hasSpacedMonths = (text: string): boolean => spacedMonthStarts(text).length > 0
 
 /** Whether one line holds most of the text. The others are then the web page around it. */
-function hasDominantLine(lines: readonly Line[]): boolean {
+function hasDominantLine(lines: readonly SourceLine[]): boolean {
   const lengths = lines.map(({ text }) => text.length)
   const longest = lengths.reduce((most, length) => Math.max(most, length), 0)
   return longest >= MIN_LONGEST_SHARE * lengths.reduce((sum, length) => sum + length, 0)
 }
 
 /** Restores the lines of a text that lost its breaks. In any text, splits a line of several month headings. */
-export function restoreLineBreaks(lines: readonly Line[]): readonly Line[] {
+export function restoreLineBreaks(lines: readonly SourceLine[]): readonly SourceLine[] {
   const separated = lines
     .flatMap((line) => splitLineAt(line, trailingHeadingStart(line.text)))
     .flatMap((line, index) => (index > 0 ? [line] : splitLineAt(line, titleEnd(line.text))))

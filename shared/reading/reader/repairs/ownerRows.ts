@@ -4,7 +4,7 @@
  */
 import type { ColumnRole } from '#shared/plan/blocks/block.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
-import { joinLines, type Line } from '../text/lines.ts'
+import { joinLines, type SourceLine } from '../text/lines.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import type { JoinedTable } from './gridRows.ts'
 
@@ -17,14 +17,14 @@ const SHORT_NAME = /^[\p{Script=Han}、\s]{2,12}$/u
 const OWNER_SUFFIX = /(?:办公室|[委部处科组馆室会站队办校]|中心|主席|委员|老师|某)$/u
 const STARTS_WITH_YEAR = /^(?:20\d\d|二[〇零○0oO])/u
 
-export const isMonthLine = ({ text, month }: Line): boolean =>
+export const isMonthLine = ({ text, month }: SourceLine): boolean =>
   month !== undefined || monthHeadingOf(text)?.length === text.length
 
 /**
  * The index of each month line, then the index after the table. The table ends with the last owner before
  * a number in another style than its tasks'.
  */
-function monthBoundaries(lines: readonly Line[], from: number): number[] {
+function monthBoundaries(lines: readonly SourceLine[], from: number): number[] {
   const taskLevel = typedNumber(lines[from + 1]?.text ?? '')?.level ?? 0
   const starts: number[] = []
   let end = from
@@ -39,7 +39,7 @@ function monthBoundaries(lines: readonly Line[], from: number): number[] {
 }
 
 /** Whether tasks and owners alternate in every month. */
-const hasOwnerPerTask = (months: readonly (readonly Line[])[]): boolean =>
+const hasOwnerPerTask = (months: readonly (readonly SourceLine[])[]): boolean =>
   months.every(
     ([, ...cells]) =>
       cells.length % 2 === 0 &&
@@ -47,7 +47,7 @@ const hasOwnerPerTask = (months: readonly (readonly Line[])[]): boolean =>
   )
 
 /** One row per task and owner; the first also has the month. */
-const pairedRows = (cells: readonly Line[]): Line[] =>
+const pairedRows = (cells: readonly SourceLine[]): SourceLine[] =>
   cells.flatMap((_, at) => {
     if (at % 2 === 0) return []
     const row = joinLines(cells.slice(at === 1 ? 0 : at, at + 2))
@@ -56,7 +56,7 @@ const pairedRows = (cells: readonly Line[]): Line[] =>
 
 /** The table that starts at line `from`; null if the lines do not have this shape. */
 export function ownerRows(
-  lines: readonly Line[],
+  lines: readonly SourceLine[],
   from: number,
   columns: readonly ColumnRole[],
 ): JoinedTable | null {

@@ -1,8 +1,8 @@
 /** Undoes what copying did to a layout. A repair splits and joins lines, and keeps every character. */
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
-import { valueOf } from '#shared/plan/numbering/numerals.ts'
+import { numeralValue } from '#shared/plan/numbering/numerals.ts'
 import { joinRecords } from '../items/records.ts'
-import { joinLines, type Line, type MarkedHeadings } from '../text/lines.ts'
+import { joinLines, type SourceLine, type MarkedHeadings } from '../text/lines.ts'
 import { joinTimeLines } from '../phrases/clock.ts'
 import { joinCellLines } from './cellLines.ts'
 import { joinClosedRows } from './closedRows.ts'
@@ -13,7 +13,7 @@ import { joinWrappedLines } from './wrappedLines.ts'
 
 type Repair = {
   name: string
-  apply: (lines: readonly Line[], marked: MarkedHeadings) => readonly Line[]
+  apply: (lines: readonly SourceLine[], marked: MarkedHeadings) => readonly SourceLine[]
   example: string
 }
 
@@ -64,7 +64,7 @@ const MIN_BULLET_SHARE = 0.8
 const MIN_BULLETED_HEADINGS = 2
 
 /** Moves a bullet that copying put before nearly every line into the line's lead. */
-function stripPageBullets(lines: readonly Line[]): readonly Line[] {
+function stripPageBullets(lines: readonly SourceLine[]): readonly SourceLine[] {
   const bullets = lines.map(({ text }) => BULLET.exec(text)?.[0] ?? '')
   const sign = bullets.find((bullet) => bullet !== '')?.[0]
   if (sign === undefined) return lines
@@ -92,7 +92,7 @@ const NUMBER_AFTER_SENTENCE =
   /(?<=[。；;！!])(?=[一二三四五六七八九十]{1,3}、|[（(][一二三四五六七八九十]{1,3}[)）])/gu
 
 /** The offset in a heading's line of the next heading number, unless a later line has that number; else -1. */
-function gluedHeadingOffset(lines: readonly Line[], index: number): number {
+function gluedHeadingOffset(lines: readonly SourceLine[], index: number): number {
   const text = lines[index]?.text ?? ''
   const own = typedNumber(text)
   if (own === null || own.level > 2) return -1
@@ -111,7 +111,7 @@ function gluedHeadingOffset(lines: readonly Line[], index: number): number {
 }
 
 /** …并接受监督。（三）注重宣传。…: splits off a heading that was joined to the paragraph before it. */
-function splitGluedHeadings(lines: readonly Line[]): readonly Line[] {
+function splitGluedHeadings(lines: readonly SourceLine[]): readonly SourceLine[] {
   return lines.flatMap((line, index) => {
     const offset = gluedHeadingOffset(lines, index)
     return offset < 0
@@ -126,13 +126,13 @@ function splitGluedHeadings(lines: readonly Line[]): readonly Line[] {
 const COLUMN_NAMES = new Set(['时间', '時間', '月份', '日期', '序号', '序號', '内容', '內容', '备注', '備註'])
 
 /** 时 / 间, 一 / 月: joins a two-character word that a narrow table column wrote vertically. */
-function joinVerticalWords(lines: readonly Line[]): readonly Line[] {
+function joinVerticalWords(lines: readonly SourceLine[]): readonly SourceLine[] {
   if (!lines.some(({ text }) => text.length === 1)) return lines
-  const result: Line[] = []
+  const result: SourceLine[] = []
   for (let at = 0; at < lines.length; at++) {
     const pair = lines.slice(at, at + 2)
     const [first = '', second = ''] = pair.map(({ text }) => text)
-    const month = second === '月' && first.length === 1 ? valueOf(first) : null
+    const month = second === '月' && first.length === 1 ? numeralValue(first) : null
     if (first.length === 1 && (month !== null || COLUMN_NAMES.has(`${first}${second}`))) {
       result.push({ ...joinLines(pair), ...(month === null ? {} : { month }) })
       at += 1

@@ -1,7 +1,7 @@
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { isNoticeTitle } from '../front/notice.ts'
 import { isTitle } from '../front/sections.ts'
-import { joinRanges, type Line, type MarkedHeadings } from '../text/lines.ts'
+import { joinRanges, type SourceLine, type MarkedHeadings } from '../text/lines.ts'
 
 const SEARCH_LINES = 8
 const MAX_TITLE_LINES = 3
@@ -10,15 +10,15 @@ const MAX_LINE = 40
 /** A line that cannot stand alone: it leaves a bracket open, starts 关于…的通知, or ends in a year or term. */
 const UNFINISHED = /《[^》]*$|“[^”]*$|关于|(?:\d年度?|学[年期]度?|[和及与暨的、])$/u
 
-const isPart = (line: Line): boolean =>
+const isPart = (line: SourceLine): boolean =>
   line.text.length <= MAX_LINE && !/[，,。；;：:|\t\n]/u.test(line.text) && typedNumber(line.text) === null
 
 const isWhole = (text: string): boolean =>
   isNoticeTitle(text) || (isTitle(text) && !/《[^》]*$|关于/u.test(text))
 
 /** Joins the lines of a title that was set on two or three. The line breaks stay in its text. */
-export function joinTitleLines(lines: readonly Line[], marked: MarkedHeadings): readonly Line[] {
-  const isStyled = ({ sourceLine }: Line): boolean => marked.get(sourceLine) === 0
+export function joinTitleLines(lines: readonly SourceLine[], marked: MarkedHeadings): readonly SourceLine[] {
+  const isStyled = ({ sourceLine }: SourceLine): boolean => marked.get(sourceLine) === 0
   for (const [from, first] of lines.slice(0, SEARCH_LINES).entries()) {
     if (isWhole(first.text)) break
     for (let to = from + 2; to <= Math.min(from + MAX_TITLE_LINES, lines.length); to++) {

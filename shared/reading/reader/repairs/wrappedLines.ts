@@ -1,10 +1,10 @@
 /** Hard-wrapped sentences: their lines are joined into one block, and the block is read without the breaks. */
 import { countLeading } from '#shared/plan/lib/countLeading.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
-import { titleOf } from '../front/front.ts'
+import { cleanedTitle } from '../front/front.ts'
 import { isTitle } from '../front/sections.ts'
-import { type Line, type MarkedHeadings, TABLE } from '../text/lines.ts'
-import { matchesAny, type Rule } from '../text/namedRule.ts'
+import { type SourceLine, type MarkedHeadings, TABLE } from '../text/lines.ts'
+import { matchesAny, type NamedRule } from '../text/namedRule.ts'
 import { datesIn } from '../phrases/dates.ts'
 import { isDetailLine } from '../phrases/details.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
@@ -37,7 +37,7 @@ export const endsMidSentence = (text: string): boolean =>
   UNFINISHED.test(toSimplified(text.slice(-4))) &&
   !ENDS_WITH_OWN_NUMBER.test(toSimplified(text.slice(-8))) &&
   // 篇一 is only a label.
-  titleOf(text) !== '' &&
+  cleanedTitle(text) !== '' &&
   !isTitle(text)
 
 const count = (text: string, sign: RegExp): number => text.match(sign)?.length ?? 0
@@ -64,7 +64,7 @@ const SENTENCE_TAIL = /^(?:\p{Script=Han}{1,2}[。；]$|(?![另故注但男女])
 const MIN_BEFORE_TAIL = 12
 
 /** Evidence of a wrap that holds even in a table row, or before a figure. */
-export const CERTAIN_WRAPS: readonly Rule<LinePair>[] = [
+export const CERTAIN_WRAPS: readonly NamedRule<LinePair>[] = [
   {
     name: 'closing punctuation or 的 starts the line',
     example: ['关心外来职工', '的生活'],
@@ -146,7 +146,7 @@ const areDatedEntries = (above: string, below: string): boolean =>
   [above, below].every((line) => datesIn(line).length > 0)
 
 /** The width from which a line of this text is full; null if the text is not hard-wrapped. */
-function wrapWidth(lines: readonly Line[]): number | null {
+function wrapWidth(lines: readonly SourceLine[]): number | null {
   const widths = lines.map(({ text }) => displayWidth(text))
   const widest = widths.reduce((most, width) => Math.max(most, width), 0)
   if (widest < MIN_WRAP_WIDTH || widest > 2.5 * MIN_WRAP_WIDTH) return null
@@ -167,9 +167,12 @@ function wrapWidth(lines: readonly Line[]): number | null {
 }
 
 /** Joins the lines of wrapped sentences. A line styled as a heading is never joined. */
-export function joinWrappedLines(lines: readonly Line[], marked: MarkedHeadings = new Map()): Line[] {
+export function joinWrappedLines(
+  lines: readonly SourceLine[],
+  marked: MarkedHeadings = new Map(),
+): SourceLine[] {
   const width = wrapWidth(lines)
-  const result: Line[] = []
+  const result: SourceLine[] = []
   let above = ''
   for (const line of lines) {
     const last = result.at(-1)

@@ -12,9 +12,9 @@ import { withCheckedBalance } from './balance.ts'
 import { claimsOf } from './claims.ts'
 import { isDoubtful } from '../fields/doubts.ts'
 import { costOf } from './entryCost.ts'
-import type { Found } from './found.ts'
+import type { FoundSum } from './found.ts'
 import { linesWithSums, type SumText, withoutDuplicates } from './lines.ts'
-import { type Account, isAuthored, isBudgetLine, openAccounts } from './proposals.ts'
+import { type SumAccount, isAuthored, isBudgetLine, openAccounts } from './proposals.ts'
 import {
   checkTotals,
   doubtByTotals,
@@ -28,8 +28,8 @@ import {
 import { wholeTitle } from './wholeTitle.ts'
 
 /** 5000元，其中奖品2000元: the parts of a counted sum are not counted again, but those of a total are its costs. */
-function settleParts(accounts: readonly Account[]): void {
-  let counted: Found | undefined
+function settleParts(accounts: readonly SumAccount[]): void {
+  let counted: FoundSum | undefined
   for (const account of accounts) {
     const { found, role, isDecided, entries } = account
     if (found.whole && found.whole === counted && !isDecided && entries.length === 0)
@@ -39,7 +39,7 @@ function settleParts(accounts: readonly Account[]): void {
 }
 
 /** 每人50元（经费：2000元）: once a cost's own budget counts, the rate in its words needs no answer. */
-function settleOverruled(accounts: readonly Account[], { dropped = [] }: Plan): void {
+function settleOverruled(accounts: readonly SumAccount[], { dropped = [] }: Plan): void {
   const former = Map.groupBy(dropped, ({ block }) => block)
   for (const [at, { found, role, entries }] of accounts.entries()) {
     const last = accounts[at - 1]
@@ -75,7 +75,7 @@ const isFactorOf = (cost: Sum, { amount, start, quote, value, unit }: Goal): boo
 /** What the account makes of the entries that it changes; null for one that was only a misread sum. */
 function correctedEntries(
   plan: Plan,
-  accounts: readonly Account[],
+  accounts: readonly SumAccount[],
   decisions: Decisions,
 ): Map<Reading, Reading | null> {
   const corrected = new Map<Reading, Reading | null>()
@@ -118,8 +118,9 @@ function correctedEntries(
   return corrected
 }
 
-const sumOf = ({ found: { sum }, amount }: Account): Sum => (amount === sum.amount ? sum : { ...sum, amount })
-const totalSumOf = (account: Account): TotalSum =>
+const sumOf = ({ found: { sum }, amount }: SumAccount): Sum =>
+  amount === sum.amount ? sum : { ...sum, amount }
+const totalSumOf = (account: SumAccount): TotalSum =>
   account.parts ? { ...sumOf(account), parts: account.parts } : sumOf(account)
 
 /** The title of a partly read sum may have the start of its value: 饮水：每桶, Hall: 1. */
@@ -131,7 +132,7 @@ const withoutEnd = (words: string): string => words.slice(0, endOfWords(words))
  * An entry that a member made a cost gives it its words, which other labels or sums may part from its budget. The found
  * title stays in the account, because decisions are stored under it.
  */
-function costWithTitle(account: Account, { dropped = [], goals, monthly }: Plan): Sum {
+function costWithTitle(account: SumAccount, { dropped = [], goals, monthly }: Plan): Sum {
   const sum = sumOf(account)
   const text = account.line.blocks.find(({ id }) => id === sum.block)?.text ?? ''
   const before = text.slice(0, sum.start)
@@ -162,7 +163,7 @@ function costWithTitle(account: Account, { dropped = [], goals, monthly }: Plan)
   return isNamed && !hasNeighbour && !endsInLabel ? sum : { ...sum, title: withoutEnd(words) }
 }
 
-function budgetOf(accounts: readonly Account[], decisions: Decisions): Budget {
+function budgetOf(accounts: readonly SumAccount[], decisions: Decisions): Budget {
   const byRole = Map.groupBy(accounts, ({ role }) => role)
   const [stated] = byRole.get('stated') ?? []
   const includeEntries = decisionOn({ about: 'costs' }, decisions)?.includeEntries
@@ -180,7 +181,7 @@ function budgetOf(accounts: readonly Account[], decisions: Decisions): Budget {
 }
 
 /** Every sum of the text in order, with its role. */
-export function accountsOf(plan: Plan, text: SumText, decisions: Decisions = {}): Account[] {
+export function sumAccountsOf(plan: Plan, text: SumText, decisions: Decisions = {}): SumAccount[] {
   const lines = linesWithSums(plan, text)
   const claims = claimsOf(plan, lines, withoutDuplicates(text))
   const all = openAccounts(plan, lines, claims, text.conventions.currency, decisions)
@@ -201,7 +202,7 @@ export function accountsOf(plan: Plan, text: SumText, decisions: Decisions = {})
 
 /** The plan with its `costs` and `budget`, and with its entries as the account leaves them. */
 export function withSums(plan: Plan, text: SumText, decisions: Decisions = {}): Plan {
-  const accounts = accountsOf(plan, text, decisions)
+  const accounts = sumAccountsOf(plan, text, decisions)
   const corrected = correctedEntries(plan, accounts, decisions)
   const correct = <T extends Reading>(entries: T[]): T[] =>
     corrected.size === 0

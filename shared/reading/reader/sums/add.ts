@@ -14,5 +14,5 @@ export function add(amounts: readonly Amount[], unit: string): Amount {
 }
 
 /** One sum for each currency. */
-export const sumsOf = (costs: readonly Amount[]): Amount[] =>
+export const sumsByCurrency = (costs: readonly Amount[]): Amount[] =>
   [...Map.groupBy(costs, ({ unit }) => currencyKey(unit)).values()].map((own) => add(own, own[0]?.unit ?? ''))

@@ -8,10 +8,10 @@ import { MAX_FIELD_LINES } from '../fields/readFields.ts'
 import type { Reading } from '../fields/spans.ts'
 import { isDoubtful } from '../fields/doubts.ts'
 import { isSameBudget } from './entryCost.ts'
-import type { Line } from './lines.ts'
+import type { SumLine } from './lines.ts'
 import { isTotalLine } from './stated.ts'
 
-type LineSum = Line['sums'][number]
+type LineSum = SumLine['sums'][number]
 
 export type Claims = {
   /** One sentence can give its budget to several entries. The items come first. */
@@ -33,7 +33,7 @@ function isInWords({ sum: { quote } }: LineSum, words: string): boolean {
 const hasOnlyFields = memoizeWeak(({ text }: Block): boolean => isFieldLine(text))
 
 /** By block: the sums of its line or row, and of the lines below that give its fields. */
-function sumsByBlock(lines: readonly Line[], blocks: readonly Block[]): Map<string, readonly LineSum[]> {
+function sumsByBlock(lines: readonly SumLine[], blocks: readonly Block[]): Map<string, readonly LineSum[]> {
   const byBlock = new Map<string, readonly LineSum[]>()
   let places: Map<Block, number> | undefined
   for (const { blocks: own, sums, isRow } of lines) {
@@ -84,7 +84,7 @@ function nearest(sums: readonly LineSum[], { block, start }: Reading): readonly 
   return sums.slice(from, from + MAX_NEAR)
 }
 
-export function claimsOf(plan: Plan, lines: readonly Line[], blocks: readonly Block[]): Claims {
+export function claimsOf(plan: Plan, lines: readonly SumLine[], blocks: readonly Block[]): Claims {
   const byBlock = sumsByBlock(lines, blocks)
   const claims: Claims = { budgets: new Map(), repeats: new Set(), targets: new Map() }
   for (const goal of plan.goals) {

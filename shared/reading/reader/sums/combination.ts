@@ -4,7 +4,7 @@ import { quoteSpan, type Reading } from '../fields/spans.ts'
 import { currencyKey } from '../values/currencies.ts'
 import { costsNothing } from '../values/open.ts'
 import { overlapping } from '../text/spanSearch.ts'
-import { sumsOf } from './add.ts'
+import { sumsByCurrency } from './add.ts'
 import { isSameBudget } from './entryCost.ts'
 import { isTotalLine } from './stated.ts'
 
@@ -35,8 +35,10 @@ export function budgetedEntries({ monthly, goals, review, period }: Plan): Readi
 
 /** Whether the costs are large enough, in each currency, to include the budgets of the entries. */
 export function covers(costs: readonly Amount[], entries: readonly Amount[]): boolean {
-  const limits = new Map(sumsOf(costs).map((total) => [currencyKey(total.unit), ceilingOf(total)]))
-  return sumsOf(entries).every((total) => ceilingOf(total) <= (limits.get(currencyKey(total.unit)) ?? 0))
+  const limits = new Map(sumsByCurrency(costs).map((total) => [currencyKey(total.unit), ceilingOf(total)]))
+  return sumsByCurrency(entries).every(
+    (total) => ceilingOf(total) <= (limits.get(currencyKey(total.unit)) ?? 0),
+  )
 }
 
 export function combinationOf(

@@ -28,7 +28,7 @@ export type Shape =
   | 'partial'
   | 'unclear'
 
-export type Found = {
+export type FoundSum = {
   sum: Sum
   /** In the block's text as written, like `sum.start`. */
   end: number
@@ -44,7 +44,7 @@ export const INCOME = withFlags('i', INCOME_WORD)
 /** 其中：奖品, as a line or row of its own. */
 const PART = /^(?:其中|of which)/iu
 
-export const shapeOf = memoize((title): Shape => {
+export const sumShapeOf = memoize((title): Shape => {
   if (balanceLabelOf(title)) return 'part'
   const text = withoutPadding(toSimplified(title))
   if (PAST.test(text)) return 'past'
@@ -58,7 +58,7 @@ export const shapeOf = memoize((title): Shape => {
 })
 
 /** 1、 and 2、 have one style, and （一） another. */
-export const styleOf = (number: string): string =>
+export const numberStyleOf = (number: string): string =>
   number
     .trim()
     .replace(/\d+/gu, '1')
@@ -72,7 +72,7 @@ export function sumAt(
   { start, end }: { start: number; end: number },
   title: string,
   amount: Amount,
-): Pick<Found, 'sum' | 'end'> {
+): Pick<FoundSum, 'sum' | 'end'> {
   return {
     sum: { block: id, quote: text.slice(start, end), start: offsets?.[start] ?? start, title, amount },
     end: (offsets?.[end - 1] ?? end - 1) + 1,

@@ -12,14 +12,14 @@ import { toSimplified } from '../text/toSimplified.ts'
 import { BUDGET_NOUNS, SPENDING_WORD } from '../values/budgetWords.ts'
 import { partialDoubt } from '../values/englishNumbers.ts'
 import { parseMoney } from '../values/money.ts'
-import { sumsIn } from '../values/proseSums.ts'
+import { sumsInProse } from '../values/proseSums.ts'
 import { REACH, type Value, withWorking, workingStart } from '../values/working.ts'
-import { type Found, INCOME, type Shape, shapeOf, styleOf, sumAt } from './found.ts'
+import { type FoundSum, INCOME, type Shape, sumShapeOf, numberStyleOf, sumAt } from './found.ts'
 import { hasPeriod, limitsAllSpending } from './stated.ts'
 
 /** The values of labelled budgets, which need no currency, and the sums outside them. */
 function valuesIn(text: string): Value[] {
-  const sums = sumsIn(text)
+  const sums = sumsInProse(text)
   const labelled = (/[:：]/u.test(text) ? fieldsIn(text) : []).flatMap(({ name, from, to }): Value[] => {
     const amount = name === 'budget' ? parseMoney(text.slice(from, to)) : null
     const own = sums.filter(({ start, end }) => start < to && from < end)
@@ -54,7 +54,7 @@ function withoutLink(lead: string): string {
     const link = LINK.exec(toSimplified(title))
     const rest = trimTrailing(title.slice(0, link?.index), SEPARATORS)
     // 经费预算 stays whole.
-    if (link === null || rest === '' || ['total', 'overall'].includes(shapeOf(title))) break
+    if (link === null || rest === '' || ['total', 'overall'].includes(sumShapeOf(title))) break
     title = rest
   }
   return title
@@ -104,7 +104,7 @@ function titleOf(text: string, words: string, value: Span, previous: Span | unde
   const clause = startsThere ? own.replace(PREVIOUS_CLAUSE, '') : own
   const [label = ''] = /^[^:：]+[:：]\s*/u.exec(clause) ?? []
   const number = markerLength(clause.slice(label.length))
-  const isSection = number > 0 || (label !== '' && shapeOf(trimTrailing(label, SEPARATORS)) === 'total')
+  const isSection = number > 0 || (label !== '' && sumShapeOf(trimTrailing(label, SEPARATORS)) === 'total')
   const title = (isSection ? clause.slice(label.length + number) : clause).trim()
   return /\p{L}/u.test(title) ? title : words
 }
@@ -127,7 +127,7 @@ function shapeIn(text: string, value: Value, title: string): Shape {
   if (value.role === 'rate') return 'rate'
   const isWhole = value.isLabelled && /[)）]/u.test(text.charAt(value.end - 1))
   if (!isWhole && (isPartlyRead(text, value) || isCutShort(text, value))) return 'partial'
-  const shape = shapeOf(title)
+  const shape = sumShapeOf(title)
   if (shape !== 'total' && limitsAllSpending(title, value.amount)) return 'overall'
   // 按收入情况安排支出11万元
   const words = toSimplified(title)
@@ -155,11 +155,11 @@ function shapeAfter({ shape, isLabel }: Lead, title: string, isListed: boolean):
   return (isLabel || isListed) && !isOther ? shape : 'unclear'
 }
 
-export type LineSum = Found & {
+export type LineSum = FoundSum & {
   /** The sum that this one is a part of, unless that turns out to be a total. */
-  whole?: Found
+  whole?: FoundSum
   /** The rate or the partly read sum just before, whose amount this one gives: 200元/4筒/月（经费：2400元）. */
-  overrules?: Found
+  overrules?: FoundSum
   /** The 900元 of 20张×40元=900元, and what the working comes to. */
   wrongResult?: { sum: Sum; parts: Amount }
   isLabelled: boolean
@@ -178,7 +178,7 @@ const endsClauseOf = (text: string, previous: Span, { start, end }: Span): boole
 function sumsOf(block: LiveBlock, values: readonly Value[]): LineSum[] {
   const { text, kind, level = '', list } = block
   const marker = markerLength(text)
-  const style = `${kind}${level} ${list?.depth ?? ''} ${styleOf(text.slice(0, marker))}`
+  const style = `${kind}${level} ${list?.depth ?? ''} ${numberStyleOf(text.slice(0, marker))}`
   const sentences = sentencesIn(text)
   const found: LineSum[] = []
   let sentence = 0

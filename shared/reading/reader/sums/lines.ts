@@ -9,16 +9,16 @@ import { trimTrailing } from '../text/clauses.ts'
 import { withFlags } from '../text/patterns.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { MONEY_WORD, SPENDING_WORD } from '../values/budgetWords.ts'
-import { type Found, INCOME, shapeOf } from './found.ts'
+import { type FoundSum, INCOME, sumShapeOf } from './found.ts'
 import { bareSum, type LineSum, lineSums } from './lineSums.ts'
-import { cellsOf, type Row, tableSums } from './tableSums.ts'
+import { sumCellsOf, type SumRow, tableSums } from './tableSums.ts'
 
 /** What the sums under a heading are: spending, income, another year's, or not known. */
 export type Topic = 'budget' | 'income' | 'past' | 'none'
 
-export type Line = {
+export type SumLine = {
   blocks: readonly Block[]
-  sums: readonly (Found & Partial<LineSum>)[]
+  sums: readonly (FoundSum & Partial<LineSum>)[]
   topic: Topic
   /** The innermost section, and the outermost one that is about money. A table outside those is its own `scope`. */
   section: Section | undefined
@@ -46,7 +46,7 @@ export const topicOf = memoizeWeak((block: Pick<Block, 'text'>): Topic => {
   // 经费来源及预算 has both.
   if (isIncome && !(isSpending && /[及与和、&]|\band\b/u.test(label))) return 'income'
   if (!NAMES_MONEY.test(label)) return 'none'
-  return shapeOf(label) === 'past' ? 'past' : 'budget'
+  return sumShapeOf(label) === 'past' ? 'past' : 'budget'
 })
 
 /** Memoized like the other tests of a block, so that a keystroke reads no other block's text. */
@@ -85,20 +85,20 @@ function tableAt(blocks: readonly Block[], from: number): Block[][] {
   return rows
 }
 
-type CachedTable = { cells: readonly Block[]; key: string; sums: Found[][] }
+type CachedTable = { cells: readonly Block[]; key: string; sums: FoundSum[][] }
 const tables = new WeakMap<Block, CachedTable>()
-const cellsOfBlock = memoizeWeak(cellsOf)
+const cellsOfBlock = memoizeWeak(sumCellsOf)
 
 function cachedTableSums(
   rows: readonly Block[][],
   first: Block,
   setting: Parameters<typeof tableSums>[1],
-): Found[][] {
+): FoundSum[][] {
   const [cells, key, known] = [rows.flat(), JSON.stringify(setting), tables.get(first)]
   const isSame = known?.key === key && known.cells.length === cells.length
   if (isSame && cells.every((cell, at) => cell === known.cells[at])) return known.sums
   const sums = tableSums(
-    rows.map((row): Row => row.flatMap((block) => cellsOfBlock(block))),
+    rows.map((row): SumRow => row.flatMap((block) => cellsOfBlock(block))),
     setting,
   )
   tables.set(first, { cells, key, sums })
@@ -173,10 +173,10 @@ class Place {
 }
 
 /** `blocks` are without struck words, and without those that a merge left twice. */
-function findLines(plan: Outline, blocks: readonly Block[], currency: string): Line[] {
+function findLines(plan: Outline, blocks: readonly Block[], currency: string): SumLine[] {
   const sections = new Map(plan.sections.map((one) => [one.block, one]))
   const reviewed = new Set(plan.review)
-  const lines: Line[] = []
+  const lines: SumLine[] = []
   const place = new Place()
   for (let at = 0, block = blocks[0]; block !== undefined; block = blocks[++at]) {
     const isRow = block.kind === 'cell' || hasCells(block)
@@ -219,10 +219,10 @@ export type SumText = { blocks: readonly Block[]; duplicates: ReadonlySet<number
 export const withoutDuplicates = ({ blocks, duplicates }: SumText): readonly Block[] =>
   duplicates.size === 0 ? blocks : blocks.filter((_, at) => !duplicates.has(at))
 
-const linesOfText = new WeakMap<SumText, Line[]>()
+const linesOfText = new WeakMap<SumText, SumLine[]>()
 
 /** `plan` is the reading of `text`. The writer asks again for the lines that the reader has found. */
-export function linesWithSums(plan: Outline, text: SumText): Line[] {
+export function linesWithSums(plan: Outline, text: SumText): SumLine[] {
   const lines = linesOfText.get(text) ?? findLines(plan, withoutDuplicates(text), text.conventions.currency)
   linesOfText.set(text, lines)
   return lines
@@ -232,7 +232,7 @@ export function linesWithSums(plan: Outline, text: SumText): Line[] {
 const MAX_NAME_WORDS = 5
 
 /** Water: £650, 水费650元: a line or row that has one plain sum, and otherwise only a name. "We have £90." is a sentence. */
-export function isNameAndPrice({ blocks: [block], sums: [found, other], isRow }: Line): boolean {
+export function isNameAndPrice({ blocks: [block], sums: [found, other], isRow }: SumLine): boolean {
   if (!block || !found || other || found.shape !== 'plain' || found.sum.title === '') return false
   if (found.sum.amount.comparator === '<=' || found.sum.amount.comparator === '>=') return false
   if (isRow) return true

@@ -6,20 +6,20 @@ import type { Amount, Goal, Period, Plan } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { hasOwnField, type Reading } from '../fields/spans.ts'
 import { markerLength } from '../items/proseTask.ts'
-import { isListLine } from '../items/routine.ts'
+import { startsWithListMarker } from '../items/routine.ts'
 import { sentencesIn } from '../text/clauses.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { balanceLabelOf } from './balanceLabels.ts'
 import type { Claims } from './claims.ts'
 import { costOf } from './entryCost.ts'
-import { isNameAndPrice, type Line } from './lines.ts'
+import { isNameAndPrice, type SumLine } from './lines.ts'
 import { hasPeriod, isOtherTime, limitsAllSpending } from './stated.ts'
 
-type Found = Line['sums'][number]
+type Found = SumLine['sums'][number]
 
-export type Account = {
+export type SumAccount = {
   found: Found
-  line: Line
+  line: SumLine
   /** In the plan's currency if its words name none. */
   amount: Amount
   role: SumRole
@@ -36,7 +36,7 @@ export type Account = {
   parts?: Amount
 }
 
-type Proposal = Pick<Account, 'role' | 'reason'>
+type Proposal = Pick<SumAccount, 'role' | 'reason'>
 
 const COUNTED: Proposal = { role: 'counted', reason: '' }
 const SUBTOTAL: Proposal = { role: 'subtotal', reason: '' }
@@ -48,16 +48,16 @@ const WORK_SECTIONS = new Set(['measures', 'schedule', 'organisation', undefined
 /** Whether a line outside a budget section is undated work with its price. */
 function isPricedWork(
   { isSpent, isLabelled }: Found,
-  { blocks: [block], sums, section, isRow }: Line,
+  { blocks: [block], sums, section, isRow }: SumLine,
 ): boolean {
   if (!isSpent || block === undefined) return false
   if (isRow || isLabelled) return true
-  const isListed = block.kind === 'listItem' || block.kind === 'heading' || isListLine(block.text)
+  const isListed = block.kind === 'listItem' || block.kind === 'heading' || startsWithListMarker(block.text)
   return isListed && WORK_SECTIONS.has(section?.kind) && sums.filter(({ whole }) => !whole).length === 1
 }
 
 /** The role of a sum that no entry has as its budget. `hasEntry` is about its line. */
-function propose(found: Found, line: Line, hasEntry: boolean, period: Period): Proposal {
+function propose(found: Found, line: SumLine, hasEntry: boolean, period: Period): Proposal {
   const { shape, sum } = found
   if (balanceLabelOf(sum.title)) return SUBTOTAL
   if (line.topic === 'income' || line.topic === 'past') return leftOut(line.topic)
@@ -73,13 +73,13 @@ function propose(found: Found, line: Line, hasEntry: boolean, period: Period): P
 }
 
 /** Whether a member made this entry, or confirmed it. The account then never removes it. */
-export const isAuthored = (entry: Reading, { blocks }: Line, decisions: Decisions): boolean =>
+export const isAuthored = (entry: Reading, { blocks }: SumLine, decisions: Decisions): boolean =>
   isMarked(entry) ||
   rowState(entry, decisions) === 'kept' ||
   hasOwnField(blocks.find(({ id }) => id === entry.block)?.text ?? '', entry)
 
 /** 妇女节活动：3000元 in a budget section is a cost, although its words give a month. */
-export const isBudgetLine = (entry: Reading, line: Line, decisions: Decisions): boolean =>
+export const isBudgetLine = (entry: Reading, line: SumLine, decisions: Decisions): boolean =>
   line.topic === 'budget' &&
   !line.isRow &&
   'task' in entry &&
@@ -88,7 +88,7 @@ export const isBudgetLine = (entry: Reading, line: Line, decisions: Decisions): 
   !isAuthored(entry, line, decisions)
 
 /** 上述活动合计4万元 is no work's budget, even where the import took its line for an item. */
-const isTotalOfSection = (found: Found, { topic, isRow, sums }: Line): boolean =>
+const isTotalOfSection = (found: Found, { topic, isRow, sums }: SumLine): boolean =>
   topic === 'budget' &&
   !isRow &&
   found === sums[0] &&
@@ -96,7 +96,7 @@ const isTotalOfSection = (found: Found, { topic, isRow, sums }: Line): boolean =
   /计|計|total/iu.test(found.sum.title)
 
 /** 活动经费控制在3万元以内, as a line of its own, names no work, even where the import took it for an item. */
-function isOwnLimit({ shape, sum, isLabelled }: Found, { blocks: [block], isRow }: Line): boolean {
+function isOwnLimit({ shape, sum, isLabelled }: Found, { blocks: [block], isRow }: SumLine): boolean {
   if (isRow || isLabelled || block === undefined || (shape !== 'total' && shape !== 'overall')) return false
   const { text } = block
   return (
@@ -111,16 +111,16 @@ const withoutRate = ({ per: _per, ...amount }: Amount): Amount => amount
 
 export function openAccounts(
   plan: Plan,
-  lines: readonly Line[],
+  lines: readonly SumLine[],
   claims: Claims,
   currency: string,
   decisions: Decisions,
-): Account[] {
+): SumAccount[] {
   const judged = decidedBlocks(decisions)
   const withItems = new Set(lines.length === 0 ? [] : plan.monthly.map(({ block }) => block))
   const proposalFor = (
     found: Found,
-    line: Line,
+    line: SumLine,
     entry: Reading | undefined,
     goal: Goal | undefined,
   ): Proposal => {
@@ -140,7 +140,7 @@ export function openAccounts(
     return isTarget && own.reason !== 'overall' && found.shape !== 'total' ? leftOut('target') : own
   }
   return lines.flatMap((line) =>
-    line.sums.map((found): Account => {
+    line.sums.map((found): SumAccount => {
       const { sum } = found
       const [claimants = [], goal] = [claims.budgets.get(found), claims.targets.get(found)]
       const asked = judged.has(sum.block) ? reasonToAsk(refOfSum(sum), decisions) : undefined

@@ -14,7 +14,7 @@ import { UPPER_BOUND } from '../values/numbers.ts'
 import { moneyIn } from '../values/proseSums.ts'
 
 /** A text block, or a table row with its cells joined by spaces. */
-export type BudgetLine = { text: string; isItem: boolean; isInBudgetSection: boolean }
+export type BudgetTextLine = { text: string; isItem: boolean; isInBudgetSection: boolean }
 
 const YEARS = /(?:19|20)\d\d(?:[-–—/~至](?:20)?\d\d)?(?:学?年度?)?/gu
 const WHOLE_PERIOD = withFlags(
@@ -79,7 +79,7 @@ function candidateIn(
   return isTotal && isInBudgetSection ? { ...candidate, rank: 2 } : null
 }
 
-function candidatesIn({ text, isInBudgetSection }: Omit<BudgetLine, 'isItem'>): Candidate[] {
+function candidatesIn({ text, isInBudgetSection }: Omit<BudgetTextLine, 'isItem'>): Candidate[] {
   if (!isInBudgetSection && !mayState(text)) return []
   const simplified = toSimplified(text)
   const sentenceStarts = Array.from(
@@ -108,13 +108,13 @@ export const isTotalLine = (entry: Quoted, period: Period): boolean =>
     ({ isFirst, namesPeriod }) => isFirst && (namesPeriod || !/[，,；;]\D/u.test(entry.quote)),
   )
 
-const totalsIn = (line: BudgetLine, period: Period): Candidate[] =>
+const totalsIn = (line: BudgetTextLine, period: Period): Candidate[] =>
   inPeriod(candidatesIn(line), period).filter(
     ({ isFirst, namesPeriod }) => !line.isItem || (isFirst && namesPeriod),
   )
 
 /** Null unless the text states exactly one. */
-export function statedTotal(lines: readonly BudgetLine[], period: Period): Amount | null {
+export function statedTotal(lines: readonly BudgetTextLine[], period: Period): Amount | null {
   const found = lines.flatMap((line) => totalsIn(line, period))
   const best = Math.min(...found.map(({ rank }) => rank))
   const amounts = found.flatMap(({ amount, rank }) => (rank === best ? amount : []))
@@ -122,7 +122,7 @@ export function statedTotal(lines: readonly BudgetLine[], period: Period): Amoun
 }
 
 /** How plainly a line says that each value is the plan's total, from 0. A value that it only calls 合计 has no rank. */
-export function statedRanks(line: BudgetLine, period: Period): Map<number, number> {
+export function statedRanks(line: BudgetTextLine, period: Period): Map<number, number> {
   const ranks = new Map<number, number>()
   for (const { amount, rank } of totalsIn(line, period))
     if (rank < 2 && !ranks.has(ceilingOf(amount))) ranks.set(ceilingOf(amount), rank)

@@ -3,8 +3,8 @@ import { type Amount, ceilingOf, type Period } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import { currencyInHeader, statedUnit } from '../tables/cells.ts'
 import { isDateCell } from '../tables/columnContent.ts'
-import { HEADER_SEARCH_ROWS, UNIT } from '../tables/tableLayout.ts'
-import { columnOf, withoutPadding } from '../phrases/columnNames.ts'
+import { HEADER_SEARCH_ROWS, MONEY_UNIT } from '../tables/tableLayout.ts'
+import { columnRoleOf, withoutPadding } from '../phrases/columnNames.ts'
 import { amountInCell, isSpreadsheetError } from '../phrases/amounts.ts'
 import { type Span, trimSpan } from '../text/clauses.ts'
 import { withFlags } from '../text/patterns.ts'
@@ -14,15 +14,15 @@ import { MONEY_WORD, SPENDING_WORD } from '../values/budgetWords.ts'
 import { HAS_CURRENCY } from '../values/currencies.ts'
 import { parseMoney } from '../values/money.ts'
 import { isOpenAnswer } from '../values/open.ts'
-import { type Found, INCOME, type Shape, shapeOf, styleOf, sumAt } from './found.ts'
+import { type FoundSum, INCOME, type Shape, sumShapeOf, numberStyleOf, sumAt } from './found.ts'
 import { lineSums } from './lineSums.ts'
 import { isOtherTime } from './stated.ts'
 
 /** A cell of a real table, or of a line whose cells are separated by tabs or bars. */
-export type Cell = Span & { block: LiveBlock; text: string; column: number; isMerged: boolean }
-export type Row = readonly Cell[]
+export type SumCell = Span & { block: LiveBlock; text: string; column: number; isMerged: boolean }
+export type SumRow = readonly SumCell[]
 
-export function cellsOf(block: LiveBlock): Cell[] {
+export function sumCellsOf(block: LiveBlock): SumCell[] {
   const { text, cell } = block
   const spans = cell ? [{ index: 0, 0: text }] : [...text.matchAll(/(?<=^|[\t|｜])[^\t|｜]*/gu)]
   return spans.map(({ index, 0: own }, at) => {
@@ -34,7 +34,7 @@ export function cellsOf(block: LiveBlock): Cell[] {
 const amounts = new WeakMap<LiveBlock, Map<string, Amount | null>>()
 
 /** Cached by block, since every edit reads the whole table again. */
-function amountOf({ block, text }: Cell, unit: string): Amount | null {
+function amountOf({ block, text }: SumCell, unit: string): Amount | null {
   if (!/[\d０-９百千万萬]/u.test(text)) return null
   const known = amounts.get(block) ?? new Map<string, Amount | null>()
   const key = `${unit} ${text}`
@@ -43,7 +43,7 @@ function amountOf({ block, text }: Cell, unit: string): Amount | null {
 }
 
 const NAMES_SPENDING = withFlags('i', MONEY_WORD, SPENDING_WORD)
-const NAMES_MONEY = withFlags('i', NAMES_SPENDING, UNIT, HAS_CURRENCY, /单价|金额|\bprice\b/u)
+const NAMES_MONEY = withFlags('i', NAMES_SPENDING, MONEY_UNIT, HAS_CURRENCY, /单价|金额|\bprice\b/u)
 const NAMES_TOTAL = /[小合总]计|总[价额]|\b(?:sub)?total\b/iu
 const NAMES_PRICE = /单价|标准|人均|\b(?:unit|rate|each|per)\b/iu
 const NAMES_OTHER =
@@ -55,12 +55,16 @@ type Column = { at: number; unit: string; shape: Shape; isSpent: boolean; isTota
 
 export type TableSetting = { unit: string; isBudget: boolean; period: Period }
 
-function columnsOf(header: Row, body: readonly Row[], { unit, isBudget, period }: TableSetting): Column[] {
+function columnsOf(
+  header: SumRow,
+  body: readonly SumRow[],
+  { unit, isBudget, period }: TableSetting,
+): Column[] {
   const byColumn = Map.groupBy(
     body.flat().filter(({ text }) => text !== ''),
     ({ column }) => column,
   )
-  const mostly = (at: number, test: (cell: Cell) => boolean): boolean =>
+  const mostly = (at: number, test: (cell: SumCell) => boolean): boolean =>
     (byColumn.get(at) ?? []).filter(test).length * 2 > (byColumn.get(at)?.length ?? 0)
   const nameAt = (at: number): string =>
     withoutPadding(toSimplified(header.find(({ column }) => column === at)?.text ?? ''))
@@ -69,8 +73,8 @@ function columnsOf(header: Row, body: readonly Row[], { unit, isBudget, period }
     const isNamed = NAMES_MONEY.test(name)
     const mayBe =
       isBudget &&
-      (NAMES_TOTAL.test(name) || NAMES_PRICE.test(name) || ['income', 'past'].includes(shapeOf(name)))
-    if ((isNamed || mayBe || columnOf(name) === 'amount') && !NAMES_OTHER.test(name)) return true
+      (NAMES_TOTAL.test(name) || NAMES_PRICE.test(name) || ['income', 'past'].includes(sumShapeOf(name)))
+    if ((isNamed || mayBe || columnRoleOf(name) === 'amount') && !NAMES_OTHER.test(name)) return true
     return mostly(
       at,
       (cell) =>
@@ -85,11 +89,11 @@ function columnsOf(header: Row, body: readonly Row[], { unit, isBudget, period }
   const figures = isBudget ? all.slice(1).filter((at) => mostly(at, ({ text }) => IS_FIGURE.test(text))) : []
   const columns = (named.length > 0 ? named : figures).map((at): Column => {
     const name = nameAt(at)
-    const said = isOtherTime(name, period) && period.from !== null ? 'past' : shapeOf(name)
+    const said = isOtherTime(name, period) && period.from !== null ? 'past' : sumShapeOf(name)
     const isLeftOut = said === 'past' || said === 'income'
     return {
       at,
-      unit: UNIT.exec(name)?.[0] ?? currencyInHeader(name) ?? unit,
+      unit: MONEY_UNIT.exec(name)?.[0] ?? currencyInHeader(name) ?? unit,
       shape: NAMES_PRICE.test(name) ? 'rate' : isLeftOut ? said : 'plain',
       isSpent: NAMES_SPENDING.test(name),
       isTotal: NAMES_TOTAL.test(name),
@@ -109,7 +113,7 @@ const hasWords = (text: string): boolean => /\p{L}/u.test(text.replace(NUMBER, '
 const MAX_LABEL = 30
 
 /** Whether the other sums of a row only work out its cost: a price, or parts that add up to it. */
-function explains(one: Found, others: readonly Found[], { sum: cost }: Found): boolean {
+function explains(one: FoundSum, others: readonly FoundSum[], { sum: cost }: FoundSum): boolean {
   const value = ceilingOf(cost.amount)
   const alike = others.filter(({ shape }) => shape === one.shape).map((other) => ceilingOf(other.sum.amount))
   return (
@@ -122,26 +126,31 @@ function explains(one: Found, others: readonly Found[], { sum: cost }: Found): b
 
 /** `heading` is the shape of the row above that has only a name: 收入. */
 function rowSums(
-  row: Row,
+  row: SumRow,
   columns: readonly Column[],
   nameColumn: number | undefined,
   heading: Shape,
-): Found[] {
-  const columnAt = (cell: Cell): Column | undefined => columns.find(({ at }) => at === cell.column)
+): FoundSum[] {
+  const columnAt = (cell: SumCell): Column | undefined => columns.find(({ at }) => at === cell.column)
   const filled = row.filter(({ text }) => text !== '')
   const names = filled.filter((cell) => !columnAt(cell) && hasWords(cell.text))
   const name = names.find(({ column }) => column === nameColumn) ?? names[0]
   const title = withoutPadding(name?.text ?? '')
-  const said = shapeOf(names[0]?.text ?? '') === 'income' ? 'income' : shapeOf(title)
-  const style = `${filled[0]?.block.kind} ${styleOf(NUMBER.exec(filled[0]?.text ?? '')?.[0] ?? '')}`
-  let cost: Found | undefined
-  const found = filled.flatMap((cell): Found[] => {
+  const said = sumShapeOf(names[0]?.text ?? '') === 'income' ? 'income' : sumShapeOf(title)
+  const style = `${filled[0]?.block.kind} ${numberStyleOf(NUMBER.exec(filled[0]?.text ?? '')?.[0] ?? '')}`
+  let cost: FoundSum | undefined
+  const found = filled.flatMap((cell): FoundSum[] => {
     const column = columnAt(cell)
     const amount = column ? amountOf(cell, column.unit) : null
     if (column && amount) {
       const own = column.shape !== 'plain' ? column.shape : amount.per ? 'rate' : said
       const shape: Shape = heading === 'income' ? heading : own
-      const one: Found = { ...sumAt(cell.block, cell, title, amount), shape, isSpent: column.isSpent, style }
+      const one: FoundSum = {
+        ...sumAt(cell.block, cell, title, amount),
+        shape,
+        isSpent: column.isSpent,
+        style,
+      }
       if (column.shape === 'plain' && !amount.per) cost = one
       return [one]
     }
@@ -161,7 +170,7 @@ function rowSums(
       offsets?.[cell.end] ?? (offsets ? Infinity : cell.end),
     ]
     // A month's row may list several tasks, so its date names only a sum that has no words of its own.
-    const hasOwnTitle = ({ sum: own }: Found): boolean =>
+    const hasOwnTitle = ({ sum: own }: FoundSum): boolean =>
       cell === name || title === '' || (own.title !== '' && (isDateCell(title) || isOpenAnswer(title)))
     return lineSums(cell.block)
       .filter(({ sum: { start } }) => from <= start && start < to)
@@ -178,7 +187,7 @@ function rowSums(
 }
 
 /** The first column of words that tells the rows apart best. A category before it repeats itself. */
-function nameColumnOf(body: readonly Row[], columns: readonly Column[]): number | undefined {
+function nameColumnOf(body: readonly SumRow[], columns: readonly Column[]): number | undefined {
   const priced = body.filter((row) =>
     row.some(({ column, text }) => /\d/u.test(text) && columns.some(({ at }) => at === column)),
   )
@@ -190,23 +199,23 @@ function nameColumnOf(body: readonly Row[], columns: readonly Column[]): number 
   const counts = [...Map.groupBy(cells, ({ column }) => column)]
     .map(([at, own]) => ({
       at,
-      count: new Set(own.map(({ text }) => text).filter((text) => shapeOf(text) !== 'total')).size,
+      count: new Set(own.map(({ text }) => text).filter((text) => sumShapeOf(text) !== 'total')).size,
     }))
     .toSorted((a, b) => b.count - a.count || a.at - b.at)
   return counts[0]?.at
 }
 
 /** A line that the import took for an item has lost its time cell to its month heading. */
-function alignedWith(header: Row, row: Row): Row {
+function alignedWith(header: SumRow, row: SumRow): SumRow {
   const missing = row[0]?.block.kind === 'monthlyItem' ? header.length - row.length : 0
   return missing > 0 ? row.map((cell) => ({ ...cell, column: cell.column + missing })) : row
 }
 
-const isFigure = ({ text }: Cell): boolean =>
+const isFigure = ({ text }: SumCell): boolean =>
   /^\P{L}*\d\P{L}*[万萬]?元?$/u.test(text) && !/^20\d\d/u.test(text)
 
 /** The sums of each row. */
-export function tableSums(written: readonly Row[], setting: TableSetting): Found[][] {
+export function tableSums(written: readonly SumRow[], setting: TableSetting): FoundSum[][] {
   const first = written
     .slice(0, HEADER_SEARCH_ROWS)
     .findIndex((row) => row.filter(({ text }) => text !== '').length > 1)
@@ -216,11 +225,11 @@ export function tableSums(written: readonly Row[], setting: TableSetting): Found
   const unit = rows.slice(0, from).flatMap((row) => row.flatMap(({ block }) => statedUnit(block) ?? []))[0]
   const columns = columnsOf(header, rows.slice(from), { ...setting, unit: unit ?? setting.unit })
   const nameColumn = columns.length === 0 ? undefined : nameColumnOf(rows.slice(from), columns)
-  let heading = shapeOf(header[0]?.text ?? '')
+  let heading = sumShapeOf(header[0]?.text ?? '')
   return rows.map((row, at) => {
     // A row such as 收入 or 支出 heads those below it, with or without their total.
     const label = toSimplified(row.find(({ text }) => hasWords(text))?.text.replace(NUMBER, '') ?? '')
-    if (heading === 'income' && NAMES_SPENDING.test(label) && shapeOf(label) === 'total') heading = 'plain'
+    if (heading === 'income' && NAMES_SPENDING.test(label) && sumShapeOf(label) === 'total') heading = 'plain'
     const found = rowSums(row, at < from ? [] : columns, nameColumn, heading)
     const isHeading =
       found.length === 0 ||

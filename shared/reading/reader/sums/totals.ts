@@ -8,7 +8,7 @@ import { sum } from '#shared/plan/lib/sum.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { currencyKey } from '../values/currencies.ts'
-import type { Account } from './proposals.ts'
+import type { SumAccount } from './proposals.ts'
 import { add } from './add.ts'
 import {
   hasLimitOrTotal,
@@ -20,33 +20,33 @@ import {
 } from './stated.ts'
 import { wholeTitle } from './wholeTitle.ts'
 
-const valueOf = ({ amount }: Account): number => ceilingOf(amount)
-const totalOf = (accounts: readonly Account[]): number => sum(accounts.map(valueOf))
+const valueOf = ({ amount }: SumAccount): number => ceilingOf(amount)
+const totalOf = (accounts: readonly SumAccount[]): number => sum(accounts.map(valueOf))
 /** 约 allows for rounding by this share. */
 const ROUNDING = 0.1
 
-function agrees({ amount }: Account, parts: readonly Account[]): boolean {
+function agrees({ amount }: SumAccount, parts: readonly SumAccount[]): boolean {
   const difference = totalOf(parts) - ceilingOf(amount)
   const slack = amount.comparator === 'about' ? amount.value * ROUNDING : 0
   return parts.length > 0 && (amount.comparator === '<=' ? difference <= 0 : Math.abs(difference) <= slack)
 }
 
-function leaveOut(account: Account, reason: string): void {
+function leaveOut(account: SumAccount, reason: string): void {
   account.role = 'leftOut'
   account.reason = reason
 }
 
 /** Marks the sums that a sentence calls the plan's budget. Those that disagree are left for the author. */
-export function findStated(accounts: readonly Account[], period: Period): void {
-  const ranksIn = ({ blocks, topic }: Account['line'], text: string): Map<number, number> =>
+export function findStated(accounts: readonly SumAccount[], period: Period): void {
+  const ranksIn = ({ blocks, topic }: SumAccount['line'], text: string): Map<number, number> =>
     statedRanks(
       { text, isItem: blocks[0]?.kind === 'monthlyItem', isInBudgetSection: topic === 'budget' },
       period,
     )
-  const ranksOfLine = memoizeWeak((line: Account['line']) =>
+  const ranksOfLine = memoizeWeak((line: SumAccount['line']) =>
     ranksIn(line, line.blocks.map(({ text }) => text).join(' ')),
   )
-  const rankOf = ({ found, line, amount, isDecided, entries }: Account): number | undefined => {
+  const rankOf = ({ found, line, amount, isDecided, entries }: SumAccount): number | undefined => {
     const isOther =
       ['plain', 'part', 'rate', 'partial'].includes(found.shape) || ['income', 'past'].includes(line.topic)
     if (isDecided || entries.length > 0 || isOther) return undefined
@@ -89,7 +89,7 @@ function takeWhile<T>(list: readonly T[], test: (one: T) => boolean): T[] {
  * A cost that heads lines of another style is their total if it equals them: （一）文体 5000 / 1、春游 3000 / 2、棋赛 2000.
  * If it does not, it may still include them.
  */
-export function findGroupTotals(scope: readonly Account[]): void {
+export function findGroupTotals(scope: readonly SumAccount[]): void {
   // Lines that are left out still show the list's structure.
   const listed = scope.filter(
     ({ found, role }) => role === 'counted' || (found.shape === 'plain' && !found.whole),
@@ -115,13 +115,17 @@ export function findGroupTotals(scope: readonly Account[]): void {
   }
 }
 
-const isTotal = ({ found, role }: Account): boolean =>
+const isTotal = ({ found, role }: SumAccount): boolean =>
   (found.shape === 'total' || found.shape === 'subtotal') && (role === 'subtotal' || role === 'stated')
 
 /** The sets of counted sums that the total at `index` may cover, the likeliest first. */
-function partsOf(scope: readonly Account[], index: number, isPart: (one: Account) => boolean): Account[][] {
+function partsOf(
+  scope: readonly SumAccount[],
+  index: number,
+  isPart: (one: SumAccount) => boolean,
+): SumAccount[][] {
   const currency = currencyKey(scope[index]?.amount.unit ?? '')
-  const counted = (from: number, to?: number): Account[] =>
+  const counted = (from: number, to?: number): SumAccount[] =>
     scope.slice(from, to).filter((one) => isPart(one) && currencyKey(one.amount.unit) === currency)
   const previous = scope.findLastIndex((one, at) => at < index && isTotal(one))
   const previousTotal = scope.findLastIndex(
@@ -137,13 +141,13 @@ function partsOf(scope: readonly Account[], index: number, isPart: (one: Account
   return (isWide ? [...wide, ...narrow] : [...narrow, ...wide]).filter(({ length }) => length > 0)
 }
 
-const isCounted = ({ role }: Account): boolean => role === 'counted'
+const isCounted = ({ role }: SumAccount): boolean => role === 'counted'
 /** A cost that a member said repeats a row's budget is still a part of its list's total. */
-const isListed = (one: Account): boolean =>
+const isListed = (one: SumAccount): boolean =>
   isCounted(one) || (one.role === 'subtotal' && one.isDecided && one.found.shape === 'plain')
 
 /** Whether the lines just above or below a sum add up to it. A single line does only if it is of another level. */
-function addsUpNeighbours(one: Account, scope: readonly Account[]): boolean {
+function addsUpNeighbours(one: SumAccount, scope: readonly SumAccount[]): boolean {
   const at = scope.indexOf(one)
   const sides = [scope.slice(Math.max(0, at - MAX_GROUP), at).reverse(), scope.slice(at + 1, at + MAX_GROUP)]
   return sides.some((side) => {
@@ -156,10 +160,10 @@ function addsUpNeighbours(one: Account, scope: readonly Account[]): boolean {
 }
 
 /** Finds the lines that a wrong total should add up. One answer stands for a repeat and for a subtotal, which is no such line. */
-function lineFinder(scope: readonly Account[], all: readonly Account[]): (one: Account) => boolean {
+function lineFinder(scope: readonly SumAccount[], all: readonly SumAccount[]): (one: SumAccount) => boolean {
   const budgets = all.filter((one) => isCounted(one) && one.entries.length > 0)
   const isRepeat = memoizeWeak(
-    (one: Account): boolean =>
+    (one: SumAccount): boolean =>
       budgets.length > 0 &&
       (!addsUpNeighbours(one, scope) ||
         (budgets.some((budget) => valueOf(budget) === valueOf(one)) &&
@@ -168,8 +172,8 @@ function lineFinder(scope: readonly Account[], all: readonly Account[]): (one: A
   return (one) => isCounted(one) || (isListed(one) && isRepeat(one))
 }
 
-const isDismissed = ({ role, isDecided }: Account): boolean => role === 'leftOut' && isDecided
-const mayCount = (one: Account): boolean =>
+const isDismissed = ({ role, isDecided }: SumAccount): boolean => role === 'leftOut' && isDecided
+const mayCount = (one: SumAccount): boolean =>
   isCounted(one) ||
   (one.role === 'leftOut' &&
     one.reason === 'unclear' &&
@@ -185,7 +189,7 @@ const MAX_TOTALS = 60
  * A total that covers nothing is left out, and one that its costs do not add up to gets their sum as `parts`. If it
  * agrees once the unclear sums among them are added, those are costs.
  */
-export function checkTotals(scope: readonly Account[], all: readonly Account[]): void {
+export function checkTotals(scope: readonly SumAccount[], all: readonly SumAccount[]): void {
   const totals = [...scope.entries()].filter(([, one]) => isTotal(one))
   const isLine = lineFinder(scope, all)
   for (const [at, [index, account]] of totals.entries()) {
@@ -220,7 +224,7 @@ export function checkTotals(scope: readonly Account[], all: readonly Account[]):
  * Leaves out what the list's own arithmetic puts in doubt: a last line that equals all those above it, the lines below
  * a total of those above, and several totals of which none covers the rest.
  */
-export function doubtByTotals(scope: readonly Account[]): void {
+export function doubtByTotals(scope: readonly SumAccount[]): void {
   const costs = scope.filter((one) => isCounted(one) && one.entries.length === 0)
   // An answer about a total does not decide the lines around it.
   const totals = scope.filter(
@@ -246,7 +250,7 @@ export function doubtByTotals(scope: readonly Account[]): void {
 }
 
 /** 上半年各项开支不得突破1.2万元: a limit that was read both as a target and as the budget of no one month's work. */
-const isGeneralLimit = ({ amount, goal, entries, found, isDecided }: Account): boolean =>
+const isGeneralLimit = ({ amount, goal, entries, found, isDecided }: SumAccount): boolean =>
   amount.comparator === '<=' &&
   goal !== undefined &&
   !isDecided &&
@@ -255,7 +259,7 @@ const isGeneralLimit = ({ amount, goal, entries, found, isDecided }: Account): b
   entries.every((entry) => entry.source === 'prose' && !('task' in entry && entry.months.length === 1))
 
 /** Such a limit may be the plan's budget, so it is not added to the other sums. */
-export function doubtLimits(accounts: readonly Account[]): void {
+export function doubtLimits(accounts: readonly SumAccount[]): void {
   const spent = accounts.filter((one) => isCounted(one) || one.entries.length > 0)
   for (const one of spent.length > 1 ? spent.filter(isGeneralLimit) : []) {
     one.entries = []
@@ -264,27 +268,27 @@ export function doubtLimits(accounts: readonly Account[]): void {
 }
 
 /** We plan to spend, We can afford: the words before the sum say who pays, and not what for. */
-function namesNoPurpose({ found: { sum }, amount, line }: Account): boolean {
+function namesNoPurpose({ found: { sum }, amount, line }: SumAccount): boolean {
   const title = wholeTitle(sum, line.blocks[0]?.text ?? '')
   return /\bspend$/iu.test(title) || (amount.comparator === '<=' && /^(?:We\b|我[们們]$)/u.test(title))
 }
 
 /** 上限：900元 as a line of its own. After another sum, it may be the limit of that one. */
-const isLimitLine = ({ found, line }: Account): boolean =>
+const isLimitLine = ({ found, line }: SumAccount): boolean =>
   line.sums.length === 1 && namesOnlyLimit(toSimplified(found.sum.title))
 
 /** A committee plans to spend most of its limit, and three costs rarely come that close to another one by chance. */
 const LIMIT_USED = { share: 0.8, costs: 3 }
 
 /** "Ceiling: no more than £900" has the form of "Repairs: up to £900", so only the other costs can tell them apart. */
-function isNearlyUsedBy(one: Account, others: readonly Account[]): boolean {
+function isNearlyUsedBy(one: SumAccount, others: readonly SumAccount[]): boolean {
   const share = totalOf(others) / valueOf(one)
   const isLimit = one.amount.comparator === '<=' || hasLimitOrTotal(toSimplified(one.found.sum.title))
   return isLimit && others.length >= LIMIT_USED.costs && share >= LIMIT_USED.share && share <= 1
 }
 
 /** 以上各项花销不超过2200元, 今年一共要花860元: a limit that covers the other costs, or a total that equals them. */
-function coversOthers(one: Account, others: readonly Account[]): boolean {
+function coversOthers(one: SumAccount, others: readonly SumAccount[]): boolean {
   const { found, amount, line } = one
   const isNamedPrice = /[:：]/u.test(line.blocks[0]?.text.slice(0, found.sum.start) ?? '')
   const isWhole =
@@ -293,9 +297,9 @@ function coversOthers(one: Account, others: readonly Account[]): boolean {
 }
 
 /** A sentence among the costs may be about all of them. It is left for the author, because adding it would double the total. */
-export function doubtOverall(scope: readonly Account[]): void {
+export function doubtOverall(scope: readonly SumAccount[]): void {
   const costs = scope.filter((one) => isCounted(one) && one.entries.length === 0)
-  const isOverall = (one: Account): boolean =>
+  const isOverall = (one: SumAccount): boolean =>
     namesNoPurpose(one) ||
     (one === costs[0] && coversOthers(one, costs.slice(1))) ||
     (one === costs.at(-1) && coversOthers(one, costs.slice(0, -1)))
@@ -305,31 +309,31 @@ export function doubtOverall(scope: readonly Account[]): void {
 }
 
 /** The sentences around a table of costs mostly repeat or explain its figures. */
-export function doubtProseBesideRows(scope: readonly Account[]): void {
+export function doubtProseBesideRows(scope: readonly SumAccount[]): void {
   const costs = scope.filter((one) => isCounted(one) && one.entries.length === 0)
   if (!costs.some(({ line }) => line.isRow)) return
   for (const one of costs) if (!one.line.isRow && !one.isDecided) leaveOut(one, 'unclear')
 }
 
 /** The author may yet take such a sum for the budget. */
-const isOffered = ({ role, reason, found, line, isDecided }: Account): boolean =>
+const isOffered = ({ role, reason, found, line, isDecided }: SumAccount): boolean =>
   role === 'leftOut' &&
   reason === 'overall' &&
   !isDecided &&
   (found.shape !== 'total' || line.topic !== 'budget')
 
 /** Without a sentence that states the budget, the 合计 of the budget section is that, if there is only one candidate. */
-export function promoteGrandTotal(accounts: readonly Account[]): void {
+export function promoteGrandTotal(accounts: readonly SumAccount[]): void {
   if (accounts.some(({ role }) => role === 'stated')) return
   const costs = accounts.filter(({ role, entries }) => role === 'counted' && entries.length === 0)
-  const mayBeGrand = (one: Account): boolean =>
+  const mayBeGrand = (one: SumAccount): boolean =>
     one.found.shape === 'total'
       ? one.line.topic === 'budget' || (one.line.isRow && agrees(one, costs))
       : one.found.shape === 'subtotal' && !/小[计計]|sub/iu.test(one.found.sum.title) && agrees(one, costs)
   const totals = accounts.filter(
     (one) => !one.isDecided && (one.role === 'subtotal' || one.reason === 'overall') && mayBeGrand(one),
   )
-  const covers = ({ line }: Account): boolean =>
+  const covers = ({ line }: SumAccount): boolean =>
     costs.every((cost) => cost.line.scope === line.scope) && (!line.isNested || costs.length > 0)
   const grand =
     new Set(totals.map(valueOf)).size === 1
@@ -339,7 +343,7 @@ export function promoteGrandTotal(accounts: readonly Account[]): void {
   for (const one of totals)
     if (valueOf(one) === valueOf(grand)) one.role = one === grand ? 'stated' : 'subtotal'
   // It may agree with only some of the costs.
-  const inCurrency = ({ amount }: Account): boolean =>
+  const inCurrency = ({ amount }: SumAccount): boolean =>
     currencyKey(amount.unit) === currencyKey(grand.amount.unit)
   const scope = accounts.filter(({ line }) => line.scope === grand.line.scope)
   const isLine = lineFinder(scope, accounts)

@@ -3,7 +3,7 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { isDateCell, timeOfCell, WEEK_COLUMN } from './columnContent.ts'
 import { type CellsByColumn, HEADER_SEARCH_ROWS } from './tableLayout.ts'
-import { columnOf } from '../phrases/columnNames.ts'
+import { columnRoleOf } from '../phrases/columnNames.ts'
 
 const WEEKDAY =
   /^(?:星期|[周週])?[日天一二三四五六]$|^(?:sun|mon|tue|wed|thu|fri|sat)[a-z]{0,6}$|^[SMTWF][uoehra]?$/iu
@@ -24,7 +24,9 @@ export function calendarWeeks(grid: readonly CellsByColumn[]): CalendarWeek[] {
   const hasDays = rows.some((row) => days.every((column) => DAY.test(row.get(column)?.text ?? '')))
   const others = hasDays ? [...(grid[header] ?? [])].filter(([column]) => !days.includes(column)) : []
   const named = (role: string): number[] =>
-    others.flatMap(([column, { text }]) => (columnOf(text) === role && !WEEK_COLUMN.test(text) ? column : []))
+    others.flatMap(([column, { text }]) =>
+      columnRoleOf(text) === role && !WEEK_COLUMN.test(text) ? column : [],
+    )
   const last = others.at(-1)?.[0] ?? -1
   const tasks = named('task').length > 0 ? named('task') : last > Math.max(...days) ? [last] : []
   if (!hasDays || tasks.length === 0) return []

@@ -8,11 +8,11 @@ import { isSpreadsheetError } from '../phrases/amounts.ts'
 import { type Conventions, conventionsOf, spellTimes } from '../phrases/conventions.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { leadingWhen } from '../phrases/when.ts'
-import { isSameValue } from '../items/readerState.ts'
+import { isEqualByValue } from '../items/readerState.ts'
 import { hasStruck } from '../text/struck.ts'
 import { type CalendarWeek, calendarWeeks } from './calendarGrid.ts'
-import { hasText } from './columnContent.ts'
-import { isPending } from '../items/items.ts'
+import { isFilledCell } from './columnContent.ts'
+import { saysPending } from '../items/items.ts'
 import {
   cellsOfRow,
   HEADER_SEARCH_ROWS,
@@ -20,10 +20,10 @@ import {
   type CellsByColumn,
   type TableLayout,
   tablesIn,
-  UNIT,
+  MONEY_UNIT,
 } from './tableLayout.ts'
 import { NO_TIME, scheduleRows, type RowTime } from './tableRows.ts'
-import { columnOf } from '../phrases/columnNames.ts'
+import { columnRoleOf } from '../phrases/columnNames.ts'
 
 /** What its row and column say about a cell of a schedule. */
 export type CellContext = RowTime & {
@@ -61,7 +61,7 @@ export const NO_TASK: CellContext = {
 const FIELDS = Object.keys(NO_TASK) as (keyof CellContext)[]
 
 export const isSameCellContext = (a: CellContext | null, b: CellContext | null): boolean =>
-  a === b || (a !== null && b !== null && FIELDS.every((field) => isSameValue(a[field], b[field])))
+  a === b || (a !== null && b !== null && FIELDS.every((field) => isEqualByValue(a[field], b[field])))
 
 /** The context of every cell in a schedule table. Cells of other tables have no entry. */
 export function cellContexts(blocks: readonly Block[], conventions = conventionsOf(blocks)): Contexts {
@@ -92,12 +92,12 @@ export function currencyInHeader(name: string): string | undefined {
 
 /** The unit that a column's header names, or else the rows above it. */
 const unitOf = (grid: readonly CellsByColumn[], header: number, column: number): string | undefined =>
-  UNIT.exec(grid[header]?.get(column)?.text ?? '')?.[0] ??
+  MONEY_UNIT.exec(grid[header]?.get(column)?.text ?? '')?.[0] ??
   currencyInHeader(grid[header]?.get(column)?.text ?? '') ??
   grid.slice(0, header).flatMap(cellsOfRow).map(statedUnit).find(Boolean)
 
 const ownerIn = (cell: Block | undefined): string | null =>
-  cell && hasText(cell) && !isSpreadsheetError(cell.text.trim()) ? cell.text.trim() : null
+  cell && isFilledCell(cell) && !isSpreadsheetError(cell.text.trim()) ? cell.text.trim() : null
 
 /** Keyed by a table's first cell. */
 const tableCache = new WeakMap<
@@ -130,7 +130,7 @@ function tableContexts(cells: readonly Block[], conventions: Conventions): Reado
   const cached = tableCache.get(first)
   if (
     cached?.cells.length === cells.length &&
-    isSameValue(cached.conventions, conventions) &&
+    isEqualByValue(cached.conventions, conventions) &&
     cells.every((cell, at) => readsAlike(cell, cached.cells[at]))
   )
     return rekeyed(cached.contexts, cached.cells, cells)
@@ -198,7 +198,7 @@ export function rowContexts(layout: TableLayout, tableUnit = '元'): Contexts {
     const beside = (role: ColumnRole): Block | undefined =>
       cellsFor(role).find((cell) => !tasks.includes(cell))
     const [owner, amount] = [beside('owner'), beside('amount')]
-    const dates = times.length > 1 ? times.filter(hasText) : times
+    const dates = times.length > 1 ? times.filter(isFilledCell) : times
     const { months, part, recurrence, day, words } = time ?? NO_TIME
     const row: CellContext = {
       months,
@@ -212,11 +212,11 @@ export function rowContexts(layout: TableLayout, tableUnit = '元'): Contexts {
       amountCell: amount?.id ?? null,
       // An amount for several rows or columns belongs to none of them alone.
       amount:
-        amount === undefined || (amount.cell?.rows ?? 1) > 1 || tasks.filter(hasText).length > 1
+        amount === undefined || (amount.cell?.rows ?? 1) > 1 || tasks.filter(isFilledCell).length > 1
           ? null
           : amount.text.trim(),
       unit: units[from] ?? tableUnit,
-      pending: cells.some((cell) => !tasks.includes(cell) && !times.includes(cell) && isPending(cell.text)),
+      pending: cells.some((cell) => !tasks.includes(cell) && !times.includes(cell) && saysPending(cell.text)),
       isWeek: false,
       holds: 'tasks',
     }
@@ -227,7 +227,11 @@ export function rowContexts(layout: TableLayout, tableUnit = '元'): Contexts {
       if (known === undefined && (time !== null || holds !== 'tasks'))
         contexts.set(cell, contextOf(cell, row, holds))
       // A task merged over several rows is due in the months of all of them.
-      else if (known?.holds === 'tasks' && cell.cell?.row !== index && !isSameValue(known.months, row.months))
+      else if (
+        known?.holds === 'tasks' &&
+        cell.cell?.row !== index &&
+        !isEqualByValue(known.months, row.months)
+      )
         contexts.set(cell, { ...known, ...NO_TIME, months: [...new Set([...known.months, ...row.months])] })
     }
   }
@@ -242,7 +246,7 @@ function readMonthColumns(grid: readonly CellsByColumn[], tableUnit: string, con
   const columns = [...(grid[header] ?? [])].map(([column, { text }]) => ({
     column,
     months: monthsOfCell(text),
-    role: columnOf(text.replace(UNIT, '元')),
+    role: columnRoleOf(text.replace(MONEY_UNIT, '元')),
   }))
   const unit = unitOf(grid, header, columns.find(({ role }) => role === 'amount')?.column ?? -1) ?? tableUnit
   const dated = columns.filter(({ months }) => months.length > 0)

@@ -5,8 +5,8 @@ import { amountIn } from '../phrases/amounts.ts'
 import { whenOf } from '../phrases/when.ts'
 import { goalsInCell, itemInRow } from './cellItems.ts'
 import { rowContexts } from './cells.ts'
-import { isPending, type ItemContext, type ItemReading } from '../items/items.ts'
-import { alignedCells, cellsIn, columnOf, EMPTY_CELL, includesTimeCell } from '../phrases/columnNames.ts'
+import { saysPending, type ItemContext, type ItemReading } from '../items/items.ts'
+import { alignedCells, cellsIn, columnRoleOf, EMPTY_CELL, includesTimeCell } from '../phrases/columnNames.ts'
 
 /** The cells of a row whose month cell is the block's month heading. A time without a month (每季度) stays in its text. */
 function cellsAfterTime(text: string, columns: readonly ColumnRole[], months: readonly number[]): string[] {
@@ -49,11 +49,11 @@ export function readLineRow(
   const context = {
     ...row,
     ...time,
-    pending: isPending(text),
+    pending: saysPending(text),
     words: text.includes(row.words) ? row.words : '',
   }
   const item = itemInRow(task.text, context, true)
-  const remark = texts.find((cell) => cell !== task.text && columnOf(cell) === 'amount') ?? ''
+  const remark = texts.find((cell) => cell !== task.text && columnRoleOf(cell) === 'amount') ?? ''
   const goal = texts[columns.indexOf('goal')] ?? ''
   const at = text.indexOf(goal)
   const goals = goalsInCell(goal, { ...context, holds: 'goals' })

@@ -1,15 +1,15 @@
 /** The table model. Tables from every format become cell blocks; this finds their header and column roles. */
 import { type Block, CELL_COLUMNS, type ColumnRole } from '#shared/plan/blocks/block.ts'
 import {
-  type Column,
-  hasText,
+  type ColumnSample,
+  isFilledCell,
   isDate,
   isDateCell,
   rolesOf,
   timeOfCell,
   withSharedNames,
 } from './columnContent.ts'
-import { columnOf, columnsOf, isColumnName, withoutPadding } from '../phrases/columnNames.ts'
+import { columnRoleOf, columnsOf, isColumnName, withoutPadding } from '../phrases/columnNames.ts'
 
 /** A row's cells by column, left to right. A merged cell appears in every position it covers. */
 export type CellsByColumn = ReadonlyMap<number, Block>
@@ -49,20 +49,21 @@ function gridOf(cells: readonly Block[]): CellsByColumn[] {
 export const cellsOfRow = (row: CellsByColumn | undefined): Block[] => [...(row?.values() ?? [])]
 
 /** A unit of money, as in 预算（万元） or 单位：千元. */
-export const UNIT = /[万萬千]?元/u
+export const MONEY_UNIT = /[万萬千]?元/u
 
-const nameOf = ({ text }: Block): string => text.replace(UNIT, '元')
+const nameOf = ({ text }: Block): string => text.replace(MONEY_UNIT, '元')
 
 const namedColumns = (row: CellsByColumn | undefined): readonly ColumnRole[] | null =>
   columnsOf(cellsOfRow(row).map(nameOf))
 
-const filledCells = (row: CellsByColumn | undefined): Set<Block> => new Set(cellsOfRow(row).filter(hasText))
+const filledCells = (row: CellsByColumn | undefined): Set<Block> =>
+  new Set(cellsOfRow(row).filter(isFilledCell))
 
 /** 三月份, alone in its row: it dates the rows below. */
 export function monthRowCell(row: CellsByColumn): Block | undefined {
   let only: Block | undefined
   for (const cell of row.values()) {
-    if (cell === only || !hasText(cell)) continue
+    if (cell === only || !isFilledCell(cell)) continue
     if (only !== undefined) return undefined
     only = cell
   }
@@ -77,7 +78,7 @@ function columnsOfTable({
   grid,
   header,
   firstDataRow,
-}: Omit<TableLayout, 'columns' | 'isSchedule'>): Column[] {
+}: Omit<TableLayout, 'columns' | 'isSchedule'>): ColumnSample[] {
   const names = cellsOfRow(grid[header])
   const rows = grid.slice(firstDataRow, firstDataRow + SAMPLE_ROWS).filter((row) => !monthRowCell(row))
   const columns = names.map((name, at) => {
@@ -85,7 +86,7 @@ function columnsOfTable({
     const cells = [...new Set(rows.flatMap((row) => (row.size < names.length ? [] : (row.get(at) ?? []))))]
     return {
       name: firstDataRow > header ? withoutPadding(nameOf(name)) : '',
-      cells: cells.filter((one) => hasText(one) && (one.cell?.columns ?? 1) <= width),
+      cells: cells.filter((one) => isFilledCell(one) && (one.cell?.columns ?? 1) <= width),
     }
   })
   return withSharedNames(columns)
@@ -97,7 +98,7 @@ const holdsDate = (cell: Block | undefined): boolean =>
 /** Whether a row looks like a header, and the data starts right below it. Form fields above a table do not. */
 function opensData(grid: readonly CellsByColumn[], index: number): boolean {
   const [cells, below] = [cellsOfRow(grid[index]), cellsOfRow(grid[index + 1])]
-  const areNames = cells.every((one) => hasText(one) && one.cell?.row === index && !timeOfCell(one.text))
+  const areNames = cells.every((one) => isFilledCell(one) && one.cell?.row === index && !timeOfCell(one.text))
   const isKnown = cells.filter(({ text }) => isColumnName(text)).length * 2 >= cells.length
   return areNames && new Set(cells).size > 1 && (below[0]?.text === '1' || (isKnown && below.some(holdsDate)))
 }
@@ -146,7 +147,7 @@ export function layoutOf(cells: readonly Block[]): TableLayout {
     .some((row) => row.size > 1 && monthRowCell(row))
   const columns =
     chosen >= 0
-      ? names.map((block) => block.cell?.role ?? columnOf(nameOf(block)))
+      ? names.map((block) => block.cell?.role ?? columnRoleOf(nameOf(block)))
       : foundRoles(columnsOfTable(rows), hasMonthRows)
   return {
     ...rows,
@@ -155,8 +156,8 @@ export function layoutOf(cells: readonly Block[]): TableLayout {
   }
 }
 
-const foundRoles = (columns: readonly Column[], hasMonthRows: boolean): ColumnRole[] =>
-  columnGroups(columns.map(({ name }) => columnOf(name))).flatMap(({ from, to }) =>
+const foundRoles = (columns: readonly ColumnSample[], hasMonthRows: boolean): ColumnRole[] =>
+  columnGroups(columns.map(({ name }) => columnRoleOf(name))).flatMap(({ from, to }) =>
     rolesOf(columns.slice(from, to), hasMonthRows),
   )
 

@@ -3,7 +3,7 @@ import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { isGuessed } from '#shared/plan/blocks/readAs.ts'
 import { datesIn } from '../phrases/dates.ts'
-import { namesWork } from '../items/workWords.ts'
+import { soundsLikeWork } from '../items/workWords.ts'
 
 type ItemTest = (item: MonthlyItem) => boolean
 
@@ -22,7 +22,7 @@ const shapeOf = memoizeWeak((item: MonthlyItem): 'stamp' | 'label' | null => {
   if (date === undefined || !/\d{4}/u.test(quote.slice(date.start, date.end))) return null
   const before = quote.slice(0, date.start)
   if (STAMP.test(before)) return 'stamp'
-  return CLOSING_DAY.test(quote.slice(date.start)) && !namesWork(before.replace(/.?于$/u, ''))
+  return CLOSING_DAY.test(quote.slice(date.start)) && !soundsLikeWork(before.replace(/.?于$/u, ''))
     ? 'label'
     : null
 })

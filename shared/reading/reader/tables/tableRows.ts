@@ -6,9 +6,9 @@
 import type { Block, ColumnRole } from '#shared/plan/blocks/block.ts'
 import { memoize } from '#shared/plan/lib/memoize.ts'
 import { thirdIn } from '../phrases/thirds.ts'
-import { daysOf, type When } from '../phrases/when.ts'
+import { daysInCell, type When } from '../phrases/when.ts'
 import { hasStruck } from '../text/struck.ts'
-import { DAY_AND_MONTH, hasText, timeOfCell, WEEK_COLUMN } from './columnContent.ts'
+import { DAY_AND_MONTH, isFilledCell, timeOfCell, WEEK_COLUMN } from './columnContent.ts'
 import {
   cellsOfRow,
   columnGroups,
@@ -16,7 +16,7 @@ import {
   type CellsByColumn,
   type TableLayout,
 } from './tableLayout.ts'
-import { columnOf, EMPTY_CELL, isTimeAfterTask, isTotalRow } from '../phrases/columnNames.ts'
+import { columnRoleOf, EMPTY_CELL, isTimeAfterTask, isTotalRow } from '../phrases/columnNames.ts'
 
 /** `day` is the day or days, if the row names them, and `words` the text of its time cells. */
 export type RowTime = When & { day: string | null; words: string }
@@ -35,7 +35,7 @@ type ScheduleRow = {
 
 const rowTimeOf = memoize((text): RowTime | null => {
   const when = timeOfCell(text)
-  return when && { ...when, day: when.months.length > 0 ? daysOf(text) : null, words: text.trim() }
+  return when && { ...when, day: when.months.length > 0 ? daysInCell(text) : null, words: text.trim() }
 })
 
 /** 8日, 8—10日: days whose month is in another column. */
@@ -59,7 +59,7 @@ function narrowed(time: RowTime | null, text: string): RowTime | null {
 const isGroupRow = (row: CellsByColumn, next: CellsByColumn | undefined): boolean =>
   /^[(（]?[一二三四五六七八九十]+[)）、]?$/u.test(row.get(0)?.text.trim() ?? '') &&
   /^\d/u.test(next?.get(0)?.text.trim() ?? '') &&
-  new Set(cellsOfRow(row).filter(hasText)).size === 2
+  new Set(cellsOfRow(row).filter(isFilledCell)).size === 2
 
 /**
  * How many leading cells a row lacks. A source that does not record merges leaves the rows below one short, or
@@ -69,11 +69,11 @@ function missingCells(cells: readonly Block[], columns: readonly ColumnRole[]): 
   if (cells.length < columns.length) return columns.length - cells.length
   const [month, task] = [columns.indexOf('month'), columns.indexOf('task')]
   const [first, last] = [cells[0], cells.at(-1)]
-  if (month < 0 || month > task || first === undefined || last === undefined || hasText(last)) return 0
+  if (month < 0 || month > task || first === undefined || last === undefined || isFilledCell(last)) return 0
   const isTaskFirst =
     (first.cell?.columns ?? 1) === 1 &&
     timeOfCell(first.text) === null &&
-    columnOf(first.text) !== 'month' &&
+    columnRoleOf(first.text) !== 'month' &&
     timeOfCell(cells[month]?.text ?? '') === null &&
     first.text.length > Math.max(MAX_TIME_NAME, cells[task]?.text.length ?? 0)
   return isTaskFirst ? task : 0
@@ -130,7 +130,7 @@ function rowsOfGroup(layout: TableLayout, from: number, to: number): ScheduleRow
     const times = cellsFor('month').filter(({ text }) => !isShort || timeOfCell(text) !== null)
     const texts = times.map(({ text }) => text.trim())
     // The header, repeated on a new page.
-    if (texts.some((text) => timeOfCell(text) === null && columnOf(text) === 'month')) continue
+    if (texts.some((text) => timeOfCell(text) === null && columnRoleOf(text) === 'month')) continue
     const isEmpty = texts.every((text) => text === '') && !times.some(hasStruck)
     if (texts.length === 1 && undated?.test(texts.join())) time = NO_TIME
     else if (!isEmpty) {

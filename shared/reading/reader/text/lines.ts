@@ -10,7 +10,7 @@ export const UNFINISHED = '\uFFF9'
 export type MarkedHeadings = ReadonlyMap<number, HeadingLevel>
 
 /** A non-blank line. Concatenating `lead + text` of all lines gives back the source. */
-export type Line = {
+export type SourceLine = {
   /** Everything between the previous line's text and this one's, usually white space. */
   lead: string
   text: string
@@ -31,8 +31,8 @@ export type Line = {
 }
 
 /** Splits a source into non-blank lines and the white space at its end. */
-export function splitLines(source: string): { lines: Line[]; tail: string } {
-  const lines: Line[] = []
+export function splitLines(source: string): { lines: SourceLine[]; tail: string } {
+  const lines: SourceLine[] = []
   let lead = ''
   for (const [sourceLine, line] of source.split(/(?<=\n)/u).entries()) {
     const text = line.trim()
@@ -47,7 +47,7 @@ export function splitLines(source: string): { lines: Line[]; tail: string } {
 }
 
 /** Joins lines into one, keeping the line breaks in its text. */
-export function joinLines(lines: readonly Line[]): Line {
+export function joinLines(lines: readonly SourceLine[]): SourceLine {
   const [first, ...rest] = lines
   return {
     lead: first?.lead ?? '',
@@ -60,7 +60,7 @@ export function joinLines(lines: readonly Line[]): Line {
 export type LineRange = { from: number; to: number }
 
 /** Joins the lines of each range into one. The ranges are in order and do not overlap. */
-export function joinRanges(lines: readonly Line[], ranges: readonly LineRange[]): Line[] {
+export function joinRanges(lines: readonly SourceLine[], ranges: readonly LineRange[]): SourceLine[] {
   const joined = ranges.flatMap(({ from, to }, index) => [
     ...lines.slice(ranges[index - 1]?.to ?? 0, from),
     joinLines(lines.slice(from, to)),

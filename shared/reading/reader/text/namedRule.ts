@@ -1,11 +1,11 @@
 /** One condition in an ordered list. A test checks that each rule is the first to match its example. */
-export type Rule<Input> = { name: string; example: Input; matches: (input: Input) => boolean }
+export type NamedRule<Input> = { name: string; example: Input; matches: (input: Input) => boolean }
 
-export const matchesAny = <Input>(rules: readonly Rule<Input>[], input: Input): boolean =>
+export const matchesAny = <Input>(rules: readonly NamedRule<Input>[], input: Input): boolean =>
   rules.some((rule) => rule.matches(input))
 
 /** A rule that is one regular expression, so that a list of them can also be combined into one. */
-export type PatternRule = Rule<string> & { pattern: RegExp }
+export type PatternRule = NamedRule<string> & { pattern: RegExp }
 
 export const patternRule = (name: string, example: string, pattern: RegExp): PatternRule => ({
   name,

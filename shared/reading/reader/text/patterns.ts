@@ -4,9 +4,9 @@
  */
 
 /** Regular expression source, a regular expression, or a list of alternatives. */
-export type Part = string | RegExp | readonly Part[]
+export type PatternPart = string | RegExp | readonly PatternPart[]
 
-function sourceOf(part: Part): string {
+function sourceOf(part: PatternPart): string {
   if (typeof part === 'string') return part
   return part instanceof RegExp ? part.source : part.map(sourceOf).join('|')
 }
@@ -15,19 +15,20 @@ function sourceOf(part: Part): string {
 export const words = (text: TemplateStringsArray): readonly string[] => text.raw.join('').trim().split(/\s+/u)
 
 /** Matches any of the alternatives. Order matters: at one position, the first that matches wins. */
-export const oneOf = (...alternatives: readonly Part[]): RegExp => new RegExp(sourceOf(alternatives), 'u')
+export const oneOf = (...alternatives: readonly PatternPart[]): RegExp =>
+  new RegExp(sourceOf(alternatives), 'u')
 
 /**
  * A regular expression written as a template, with backslashes as in a literal. An interpolated list or
  * regular expression becomes a non-capturing group; a string is inserted as is, so it can go inside `[…]`.
  * Line breaks and the indentation after them are ignored.
  */
-export function pattern(text: TemplateStringsArray, ...parts: readonly Part[]): RegExp {
+export function pattern(text: TemplateStringsArray, ...parts: readonly PatternPart[]): RegExp {
   const raw = text.raw.map((piece) => piece.replaceAll(/\n\s*/gu, ''))
   const groups = parts.map((part) => (typeof part === 'string' ? part : `(?:${sourceOf(part)})`))
   return new RegExp(String.raw({ raw }, ...groups), 'u')
 }
 
 /** Matches any of the alternatives, with flags such as `g` or `i` in addition to `u`. */
-export const withFlags = (flags: string, ...alternatives: readonly Part[]): RegExp =>
+export const withFlags = (flags: string, ...alternatives: readonly PatternPart[]): RegExp =>
   new RegExp(sourceOf(alternatives), `${flags}u`)

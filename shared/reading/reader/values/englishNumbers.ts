@@ -27,7 +27,7 @@ const NUMBER_IN_WORDS = pattern`
 const DIGITS = /(?<![\d.,:])(?:\d{1,3}(?:[,\u00A0\u202F]\d{3}| 000)+(?!\d)|\d+)(?:\.\d+)?/u
 /** Without a currency, 5m is metres. */
 const SCALE = pattern`(?:[ -]${[LARGE, 'hundred', 'dozen']}|k|bn|(?<=\p{Sc}[\d.,\s–-]{1,16})m)\b`
-/** A number that `valueOf` cannot read. */
+/** A number that `numeralValue` cannot read. */
 export const SPELLED_NUMBER = oneOf(
   pattern`${DIGITS}${SCALE}`,
   /\d{1,3}(?:[\u00A0\u202F]\d{3}| 000)+(?!\d)/u,

@@ -1,4 +1,4 @@
-import { CHINESE, NUMBER, times, valueOf } from '#shared/plan/numbering/numerals.ts'
+import { CHINESE, NUMBER, times, numeralValue } from '#shared/plan/numbering/numerals.ts'
 import type { Comparator } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import type { Span } from '../text/clauses.ts'
@@ -101,12 +101,12 @@ function joinedDoubt(written: string, unit: string): Figure['doubt'] {
 
 /** 八成五 is 85%. */
 const valueInTenths = (tenths: string, hundredths: string | undefined): number =>
-  (valueOf(tenths) ?? 0) * 10 + (hundredths === '半' ? 5 : (valueOf(hundredths ?? '') ?? 0))
+  (numeralValue(tenths) ?? 0) * 10 + (hundredths === '半' ? 5 : (numeralValue(hundredths ?? '') ?? 0))
 
 /** Applies a scale that is written apart from its number: 10余万. */
 const scaled = (written: string, scale: string): number | null => {
-  const value = valueOf(written)
-  const factor = valueOf(`一${scale}`)
+  const value = numeralValue(written)
+  const factor = numeralValue(`一${scale}`)
   return value === null || factor === null ? null : times(value, factor)
 }
 
@@ -118,7 +118,7 @@ const HAS_DIGIT = pattern`[0-9０-９${CHINESE}]`
 /** The scale at the end of a range applies to both ends in 2-3万, but not in 5000-1万. */
 export function withScaleOf(value: number, highest: string): number {
   const scale = /[万萬亿億]$|(?<=^[\d.]+)千$/u.exec(highest)?.[0]
-  const end = scale === undefined ? null : valueOf(highest.slice(0, -1))
+  const end = scale === undefined ? null : numeralValue(highest.slice(0, -1))
   return scale === undefined || end === null || value >= end ? value : (scaled(String(value), scale) ?? value)
 }
 
@@ -144,13 +144,13 @@ export function figuresIn(clause: string): Figure[] {
     const adjacent = ADJACENT_NUMERALS.exec(written)
     const lowest =
       scale === ''
-        ? valueOf(adjacent === null ? written : `${adjacent[1]}${adjacent[3]}`)
+        ? numeralValue(adjacent === null ? written : `${adjacent[1]}${adjacent[3]}`)
         : scaled(written, scale)
     const highest =
       (adjacent === null ? undefined : `${adjacent[2]}${adjacent[3]}`) ?? percentMax ?? numberMax
     const from = lowest === null || highest === undefined ? lowest : withScaleOf(lowest, highest)
     const value = tenths === undefined ? from : valueInTenths(tenths, hundredths)
-    const valueMax = highest === undefined ? null : valueOf(highest)
+    const valueMax = highest === undefined ? null : numeralValue(highest)
     const start = match.index
     const end = start + match[0].length
     if (value === null || (highest !== undefined && valueMax === null)) continue
@@ -199,7 +199,7 @@ export function bareFigures(clause: string, taken: readonly Span[]): Figure[] {
     const [written] = match
     const start = match.index
     const end = start + written.length
-    const value = valueOf(written)
+    const value = numeralValue(written)
     if (
       value === null ||
       NOT_A_NOUN.test(clause.slice(end)) ||
@@ -228,7 +228,7 @@ export function bareFigures(clause: string, taken: readonly Span[]): Figure[] {
 function levelFigures(clause: string, taken: readonly Span[]): Figure[] {
   return [...clause.matchAll(LEVEL)].flatMap((match): Figure[] => {
     const written = match[1] ?? match[2] ?? ''
-    const value = valueOf(written)
+    const value = numeralValue(written)
     const numberEnd = match.index + match[0].length
     const start = numberEnd - written.length
     if (

@@ -20,7 +20,7 @@ import {
   whole,
 } from './numbers.ts'
 import { productOf, TIMES } from './price.ts'
-import { sumsIn } from './proseSums.ts'
+import { sumsInProse } from './proseSums.ts'
 import { beforeRemarks } from './remarks.ts'
 
 /** Words that say only that a budget follows: 预计需经费3000元. */
@@ -120,7 +120,7 @@ const highest = (one: Amount): number =>
   one.comparator === '>=' ? Infinity : (one.valueMax ?? one.value) + slack(one)
 
 /** Whether a stated total agrees with the calculation beside it. A rate alone gives no sum to compare. */
-export function agrees(total: Amount, calculation: Amount | null): boolean {
+export function agreesWithCalculation(total: Amount, calculation: Amount | null): boolean {
   if (calculation === null || calculation.per !== total.per) return true
   return (
     calculation.unit === total.unit &&
@@ -144,19 +144,21 @@ const STARTS_TOTAL = withFlags('i', pattern`^${TOTAL}`)
 
 /** Parses a total that follows its calculation, if the two agree. A bare total takes the calculation's currency. */
 function totalAfter(calculation: string, written: string, unit: string): Amount | null {
-  const total = productOf(written, sumsIn(calculation)[0]?.amount.unit ?? unit)
+  const total = productOf(written, sumsInProse(calculation)[0]?.amount.unit ?? unit)
   if (total === null || calculation.length > MAX_VALUE_LENGTH) return total
   // 每班奖品200元、饮用水100元，共300元 is the total of one class.
   const shared = calculation.replace(LEADING_RATE, '')
   if (
     shared !== calculation &&
     !TIMES.test(shared) &&
-    sumsIn(shared).length > 1 &&
+    sumsInProse(shared).length > 1 &&
     arithmeticOf(shared, unit, true)?.value === total.value
   )
     return null
   const units = [unit || total.unit, total.unit]
-  return units.some((one) => agrees(total, arithmeticOf(calculation, one, true))) ? total : null
+  return units.some((one) => agreesWithCalculation(total, arithmeticOf(calculation, one, true)))
+    ? total
+    : null
 }
 
 /** Parses a sum whose note is a remark, a qualifier, a part of the sum or its calculation. */
@@ -170,7 +172,7 @@ function notedOf(head: string, note: string, unit: string, isBracket: boolean): 
   if (calculation === null)
     return productOf(`${head} ${note}`, unit) ?? (amount.per ? arithmeticOf(`${head}，${note}`, unit) : null)
   if (INCLUDED.test(note)) return calculation.value <= amount.value ? amount : null
-  return isTotal && amount.per === undefined && agrees(amount, calculation) ? amount : null
+  return isTotal && amount.per === undefined && agreesWithCalculation(amount, calculation) ? amount : null
 }
 
 function budgetOf(text: string, unit: string): Amount | null {
@@ -179,7 +181,9 @@ function budgetOf(text: string, unit: string): Amount | null {
     if (productOf(total, unit) === null) continue
     // 每人共200元 is the total of one person.
     const isOwn =
-      sumsIn(calculation).length > 0 || ratesIn(` ${calculation}`).length === 0 || /\d/u.test(calculation)
+      sumsInProse(calculation).length > 0 ||
+      ratesIn(` ${calculation}`).length === 0 ||
+      /\d/u.test(calculation)
     return isOwn && !RELATIVE.test(calculation) ? totalAfter(calculation, total, unit) : null
   }
   const noted = NOTED.map((rule) => {

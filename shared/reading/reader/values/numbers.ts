@@ -2,9 +2,9 @@
  * What money and quantities share: a whole number in either language, its range, its bound and its rate.
  * The rules apply to `plainForm(text)`, with the `i` flag.
  */
-import { times, valueOf } from '#shared/plan/numbering/numerals.ts'
+import { times, numeralValue } from '#shared/plan/numbering/numerals.ts'
 import type { Amount } from '#shared/plan/plan.ts'
-import { type Part, pattern, withFlags, words } from '../text/patterns.ts'
+import { type PatternPart, pattern, withFlags, words } from '../text/patterns.ts'
 import { ENGLISH_NUMBER, englishValue, NUMBER_WORD } from './englishNumbers.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 
@@ -23,7 +23,7 @@ export const plainValue = (text: string): string =>
     .replace(/\p{Zs}+/gu, ' ')
 
 /** Matches a text from its first character to its last. */
-export const whole = (...alternatives: Part[]): RegExp => withFlags('i', pattern`^${alternatives}$`)
+export const whole = (...alternatives: PatternPart[]): RegExp => withFlags('i', pattern`^${alternatives}$`)
 
 const FORMAL = '壹贰貳叁参肆伍陆柒捌玖拾佰仟〇wW'
 const ORDINARY = '一二二三三四五六七八九十百千零万万'
@@ -59,15 +59,15 @@ export function numberOf(written: string): number | null {
     .replace(/./gu, (char) => ORDINARY[FORMAL.indexOf(char)] ?? char)
     .replace(
       DECIMAL,
-      (_, ones: string, rest: string) => `${valueOf(ones)}.${Array.from(rest, valueOf).join('')}`,
+      (_, ones: string, rest: string) => `${numeralValue(ones)}.${Array.from(rest, numeralValue).join('')}`,
     )
     .replace(SPOKEN, (spoken, place: string) => `${spoken}${NEXT_PLACE[place]}`)
-  return IN_ORDER.test(text) && !UNCLEAR.test(text) ? valueOf(text) : null
+  return IN_ORDER.test(text) && !UNCLEAR.test(text) ? numeralValue(text) : null
 }
 
 export type Measure = Pick<Amount, 'comparator' | 'value' | 'valueMax'>
 
-export const RANGE = / ?(?:[-—–~〜]{1,2}|至|到|\bto\b|(?<=\bbetween [^\n]{1,40})and\b) ?/u
+export const NUMBER_RANGE_JOINER = / ?(?:[-—–~〜]{1,2}|至|到|\bto\b|(?<=\bbetween [^\n]{1,40})and\b) ?/u
 export const SCALE = /(?:[百千佰仟]?[万亿]|[百千佰仟]|hundred|thousand|[mb]illion|(?<=\d)(?:[kmw]|bn))$/iu
 /** Neighbouring digits are a range: 两三千, 五六个. */
 const NEIGHBOURS = /^(.*?)(一[二两]|[二两]三|三[四五]|四五|五六|六七|七八|八九)(.*)$/u
@@ -97,7 +97,7 @@ const BELOW = [words`< [少小低]于 不[到足]`, /\b(?:(?:less|fewer|lower) t
 export const STRICT_BOUND = whole(ABOVE, BELOW)
 
 /** Each comparator's words before a figure, and after it. */
-const BOUNDS: readonly [Measure['comparator'], Part, Part][] = [
+const BOUNDS: readonly [Measure['comparator'], PatternPart, PatternPart][] = [
   [
     '>=',
     [

@@ -10,7 +10,7 @@ import {
   measureOf,
   numberOf,
   NUMERAL,
-  RANGE,
+  NUMBER_RANGE_JOINER,
   RATE_AFTER,
   RATE_BEFORE,
   ratesIn,
@@ -51,7 +51,7 @@ function figureOf(text: string): { numeral: string; before?: string; after?: str
   return { numeral: String(times(units * 100 + centsOf(rest), 0.01)), ...currency }
 }
 
-const RANGE_MARK = withFlags('i', pattern`(?:\(含\))?(?!(?<=[a-z]{2})-[a-z])${RANGE}`)
+const RANGE_MARK = withFlags('i', pattern`(?:\(含\))?(?!(?<=[a-z]{2})-[a-z])${NUMBER_RANGE_JOINER}`)
 const RANGE_START = /^(?:between |from |从)/iu
 /** The unit of a column: 万元, k £. */
 const SCALED_UNIT = /^([万千]|k )?(.*)$/su

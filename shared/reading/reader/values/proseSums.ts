@@ -12,7 +12,7 @@ import {
   BOUND_BEFORE,
   NUMERAL,
   plainForm,
-  RANGE,
+  NUMBER_RANGE_JOINER,
   RATE_AFTER,
   RATE_BEFORE,
   ratesIn,
@@ -27,14 +27,14 @@ const NO_SUM =
 /** 经费1万5, budget 300: the figure ends its clause, so it counts nothing else. 2027 is a year. */
 const BARE_BUDGET = pattern`
   (?<=${NAMES_BUDGET}(?:[为需]|[共预]计?)?)${BOUND_BEFORE}?(?!20[2-4][1-9](?!\d))(?=\d\d|[\d.一两二三四五六七八九十]{1,4}[百千万wk])
-  ${NUMERAL}(?:${RANGE}${NUMERAL})?${BOUND_AFTER}?(?=$|[，。;)\n]|[,.](?!\d))`
+  ${NUMERAL}(?:${NUMBER_RANGE_JOINER}${NUMERAL})?${BOUND_AFTER}?(?=$|[，。;)\n]|[,.](?!\d))`
 /** A price in prose, with its quantities. It must name its currency, unless it is called a budget. */
 const IN_PROSE = withFlags(
   'gi',
   pattern`
     (?:${COUNT}${TIMES}){0,4}${RATE_BEFORE}{0,4}${BOUND_BEFORE}?(?:between )?
-    (?:${PREFIX}${NUMERAL}(?:${SUFFIX}?${RANGE}${PREFIX}?${NUMERAL}(?!${NO_SUM}))?${SUFFIX}?|
-    ${NUMERAL}(?:${SUFFIX}?${RANGE}${NUMERAL})?${SUFFIX})
+    (?:${PREFIX}${NUMERAL}(?:${SUFFIX}?${NUMBER_RANGE_JOINER}${PREFIX}?${NUMERAL}(?!${NO_SUM}))?${SUFFIX}?|
+    ${NUMERAL}(?:${SUFFIX}?${NUMBER_RANGE_JOINER}${NUMERAL})?${SUFFIX})
     ${CENTS}?${BOUND_AFTER}?${RATE_AFTER}{0,4}${BOUND_AFTER}?(?:${TIMES}${COUNT}){0,4}`,
   BARE_BUDGET,
 )
@@ -48,13 +48,13 @@ const EARLIER_RATES = withFlags('gi', RATE_BEFORE, / per [a-z]+/u)
 const PRICED =
   /[\d两二三四五六七八九十]([人名位户个家份])[^\d。;]{0,8}(?:各[^\d，,项类种]{0,2}|标准为?|单价)$/u
 
-export type Sum = Span & { amount: Amount; role: 'total' | 'sum' | 'rate' | 'difference' }
+export type ProseSum = Span & { amount: Amount; role: 'total' | 'sum' | 'rate' | 'difference' }
 
 /** Every sum in prose. Its bound and rate may stand earlier in its clause: 每人最多补助200元. */
-export const sumsIn = memoizeRecent((written): readonly Sum[] => {
+export const sumsInProse = memoizeRecent((written): readonly ProseSum[] => {
   const text = plainForm(written)
   if (!HAS_CURRENCY.test(text) && !NAMES_BUDGET.test(text)) return []
-  return allMatches(text, IN_PROSE).flatMap(({ 0: found, index: start }): Sum[] => {
+  return allMatches(text, IN_PROSE).flatMap(({ 0: found, index: start }): ProseSum[] => {
     const amount = productOf(found, '')
     if (amount === null) return []
     const end = start + found.length
@@ -76,7 +76,7 @@ export const sumsIn = memoizeRecent((written): readonly Sum[] => {
 })
 
 /** The sums in prose that can be its budget: its stated totals, or else its plain sums, or else its rates. */
-export function moneyIn(text: string): Sum[] {
-  const sums = Map.groupBy(sumsIn(text), ({ role }) => role)
+export function moneyIn(text: string): ProseSum[] {
+  const sums = Map.groupBy(sumsInProse(text), ({ role }) => role)
   return sums.get('total') ?? sums.get('sum') ?? sums.get('rate') ?? []
 }

@@ -14,7 +14,7 @@ import {
   numberOf,
   NUMERAL,
   plainValue,
-  RANGE,
+  NUMBER_RANGE_JOINER,
   RATE_AFTER,
   RATE_BEFORE,
   ratesIn,
@@ -24,7 +24,7 @@ import {
 } from './numbers.ts'
 import { CURRENCY_AFTER, HAS_CURRENCY, PREFIX } from './currencies.ts'
 import { beforeRemarks } from './remarks.ts'
-import { MONTH, MONTH_NUMBER } from './time/months.ts'
+import { ENGLISH_MONTH, MONTH_NUMBER } from './time/months.ts'
 
 export type Quantity = Pick<Goal, 'comparator' | 'strict' | 'value' | 'valueMax' | 'unit' | 'per' | 'change'>
 
@@ -36,7 +36,10 @@ const SPELLINGS: readonly [RegExp, (...groups: string[]) => string][] = [
   [/^一(?=(?:年|学期|季度|个月|周).)/gu, () => '每'],
   [/百分之?百/gu, () => '100%'],
   // 百分之八十至九十
-  [withFlags('g', pattern`百分之(${NUMERAL}(?:${RANGE}(?!百分)${NUMERAL})?)`), (_, figure) => `${figure}%`],
+  [
+    withFlags('g', pattern`百分之(${NUMERAL}(?:${NUMBER_RANGE_JOINER}(?!百分)${NUMERAL})?)`),
+    (_, figure) => `${figure}%`,
+  ],
   // 八成五
   [
     /(?<![\d十.])([一二两三四五六七八九1-9])成([一二三四五六七八九半])?(?![员果])/gu,
@@ -86,10 +89,10 @@ const TRAILING_BOUND = withFlags(
 /** 30, 4—6, 3次至5次, £5–8k, two or three. The 一 of 一线职工 is no figure. */
 const FIGURE = withFlags(
   'i',
-  pattern`(?:between )?${PREFIX}?(?!一[线批]|三八|十分(?!钟))(${NUMERAL})(?:([%\p{Script=Han}]{0,2}?)${[RANGE, ' or ']}${PREFIX}?(${NUMERAL}))?`,
+  pattern`(?:between )?${PREFIX}?(?!一[线批]|三八|十分(?!钟))(${NUMERAL})(?:([%\p{Script=Han}]{0,2}?)${[NUMBER_RANGE_JOINER, ' or ']}${PREFIX}?(${NUMERAL}))?`,
 )
 /** A target with a month in it also gives a time, which has its own field. */
-const NAMES_MONTH = pattern`(?<![每隔第])${MONTH_NUMBER} ?月(?![饼刊息薪租])|\b${MONTH}`
+const NAMES_MONTH = pattern`(?<![每隔第])${MONTH_NUMBER} ?月(?![饼刊息薪租])|\b${ENGLISH_MONTH}`
 /** Units with a word that is otherwise not neutral. */
 const PLAIN_UNIT = /^(?:[%‰㎡倍周起]|个月|个工作日|[千]?[米克瓦])/u
 const CURRENCY_NAME = withFlags('i', pattern`^(?=[a-z])${CURRENCY_AFTER}`)

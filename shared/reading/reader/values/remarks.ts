@@ -1,7 +1,7 @@
 /** A value may be followed by a remark that leaves it as it is: 200人（含家属）, monthly (online). */
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { MAX_VALUE_LENGTH } from './time/tokens.ts'
+import { MAX_TIME_LENGTH } from './time/tokens.ts'
 
 const REMARK_START = /[（(，；;]|,(?!\d)| (?=(?:at|in) the )|(?<=[日号午\d]) (?=\p{Script=Han})/gu
 
@@ -30,7 +30,7 @@ export function beforeRemarks<T>(
   isHarmless: (remark: string) => boolean,
 ): T | null {
   const value = parse(text)
-  if (value !== null || text.length > MAX_VALUE_LENGTH) return value
+  if (value !== null || text.length > MAX_TIME_LENGTH) return value
   const start = [...text.matchAll(REMARK_START)].at(-1)?.index
   if (!start) return null
   const remark = toSimplified(text.slice(start + 1).replace(/[)）]$/u, '')).trim()

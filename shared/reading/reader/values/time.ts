@@ -1,6 +1,6 @@
 /** A time, read from its first character to its last: 6月底前, 2028年1月15日, 二季度末, 4–6 June, Christmas. */
 import { monthIndex, monthOf } from '#shared/plan/calendar/days.ts'
-import { isBlank } from '#shared/plan/fields/fields.ts'
+import { isBlankValue } from '#shared/plan/fields/fields.ts'
 import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import { memoize } from '#shared/plan/lib/memoize.ts'
 import { narrow } from '#shared/plan/numbering/numerals.ts'
@@ -14,14 +14,14 @@ import { ENGLISH_QUARTER } from './time/yearParts.ts'
 import { YEAR } from './time/years.ts'
 import { isOpenAnswer } from './open.ts'
 import { beforeRemarks, isArrangement } from './remarks.ts'
-import { dateListOf, isYear, type ListedDate } from './time/dateList.ts'
-import { monthsIn, placeDates } from './time/placeDates.ts'
+import { dateListOf, isWholeYear, type ListedDate } from './time/dateList.ts'
+import { monthsOfSpans, placeDates } from './time/placeDates.ts'
 import { spellDay, TIME_RULES, type TimeConventions, type TimeToken } from './time/rules.ts'
-import { hasBalancedBrackets, MAX_VALUE_LENGTH, tokensOf } from './time/tokens.ts'
+import { hasBalancedBrackets, MAX_TIME_LENGTH, timeTokensOf } from './time/tokens.ts'
 
 export type { TimeConventions }
 
-export type Time = {
+export type TimeValue = {
   /** Null if the words leave the month open (下午3点). Empty for a whole year, and for a lunar date without its year. */
   months: Month[] | null
   part: Part | null
@@ -37,7 +37,7 @@ const LEAP_YEAR = { from: monthIndex(2000, 1), to: monthIndex(2000, 12) }
 
 function deadlineIn(dates: readonly ListedDate[], month: Month | undefined): Deadline | null {
   const last = dates.at(-1) ?? {}
-  if (last.isYearEnd ?? isYear(last)) return { month: null, part: 'year-end' }
+  if (last.isYearEnd ?? isWholeYear(last)) return { month: null, part: 'year-end' }
   if (last.months?.length === 6) return { month: null, part: month === 6 ? 'first-half' : 'second-half' }
   return month === undefined ? null : { month, part: last.part ?? null }
 }
@@ -76,12 +76,12 @@ function daysAsWritten(
 /** 09-01 may be a day or five months. */
 const DAY_OR_RANGE = /^(?:0\d-(?:0\d|1[012])|\d\d-0\d)$/u
 
-function readTime(words: string, conventions: TimeConventions): Time | null {
+function readTime(words: string, conventions: TimeConventions): TimeValue | null {
   if (!hasBalancedBrackets(words) || listNumberLength(words, false) > 0) return null
   if (DAY_OR_RANGE.test(words)) return null
   const isEnglish = conventions.isEnglish === true || /[a-z]{2}/iu.test(words)
   const text = normalizeTime(isEnglish ? spellDates(words, conventions.dateOrder ?? null) : words)
-  const tokens = tokensOf(text, TIME_RULES, isEnglish ? { ...conventions, isEnglish } : conventions)
+  const tokens = timeTokensOf(text, TIME_RULES, isEnglish ? { ...conventions, isEnglish } : conventions)
   const dates = tokens.at(-1)?.end === text.length ? dateListOf(tokens, text) : null
   const [first] = dates ?? []
   if (dates === null || first === undefined) return null
@@ -94,7 +94,7 @@ function readTime(words: string, conventions: TimeConventions): Time | null {
   // The months between this year and the next depend on their distance.
   const placed = isPlaced ? (placeDates(dates, LEAP_YEAR) ?? spans) : []
   return {
-    months: hasMonths || isYear(first) ? monthsIn(placed) : null,
+    months: hasMonths || isWholeYear(first) ? monthsOfSpans(placed) : null,
     part: dates.every(({ part, endsRange }) => part === first.part && !endsRange)
       ? (first.part ?? null)
       : null,
@@ -111,8 +111,8 @@ const readerFor = memoize((key) => memoize((words) => readTime(words, JSON.parse
 export const wholeTime = (
   words: string,
   { isEnglish, dateOrder, firstMonth }: TimeConventions,
-): Time | null =>
-  words.length > MAX_VALUE_LENGTH
+): TimeValue | null =>
+  words.length > MAX_TIME_LENGTH
     ? null
     : readerFor(JSON.stringify({ isEnglish, dateOrder, firstMonth }))(words)
 
@@ -120,7 +120,7 @@ export const STATED_YEAR = pattern`${YEAR} ?年|(?:民[国國])?1[0-3]\d年|[今
 const YEAR_IN_WORDS = pattern`${STATED_YEAR}|(?<![\d/–-])20\d\d(?![\d/–—学學-])|next year`
 
 /** 学期末（6月）: any words, and the date that the author put beside them. */
-function besideWords(words: string, conventions: TimeConventions): { own: string; time: Time } | null {
+function besideWords(words: string, conventions: TimeConventions): { own: string; time: TimeValue } | null {
   const [bracket = '', date = ''] = /[（(]([^（()）]{2,40})[)）]$/u.exec(words) ?? []
   if (/^\d*$/u.test(date)) return null
   const own = words.slice(0, -bracket.length).trimEnd()
@@ -142,7 +142,7 @@ const REDUNDANT =
   /^即日起?[至到]|各[一1]次$|(?<=[办辦]理)完[毕畢]$|(?<=\d日)[（(]\p{Script=Han}{2}[节節][）)]$/gu
 
 /** Null means that the value is kept as words. */
-export const parseTime = (words: string, conventions: TimeConventions = {}): Time | null =>
+export const parseTime = (words: string, conventions: TimeConventions = {}): TimeValue | null =>
   beforeRemarks(
     words.replace(REDUNDANT, ''),
     (own) => wholeTime(own, conventions) ?? besideWords(own.trim(), conventions)?.time ?? null,
@@ -150,11 +150,11 @@ export const parseTime = (words: string, conventions: TimeConventions = {}): Tim
   )
 
 /** 全年 has no months of its own, and means all those of the plan. */
-export const isAllYear = (due = ''): boolean => parseTime(due)?.dates.every(isYear) === true
+export const isAllYear = (due = ''): boolean => parseTime(due)?.dates.every(isWholeYear) === true
 
 /** 全年, 待定 and a cleared time are complete answers, so nothing asks for their month. */
 export const isCompleteTime = (due = ''): boolean =>
-  (due !== '' && isBlank(due)) || isOpenAnswer(due) || isAllYear(due)
+  (due !== '' && isBlankValue(due)) || isOpenAnswer(due) || isAllYear(due)
 
 export const monthName = (month: number, lang: Plan['lang']): string =>
   lang === 'en' ? (ENGLISH_MONTHS[month - 1] ?? '') : `${month}月`

@@ -1,11 +1,11 @@
 /** A sum with the working that gives it: 30张×60元=1800元, or 每人200元，共40人. */
 import type { Amount } from '#shared/plan/plan.ts'
 import type { Span } from '../text/clauses.ts'
-import { agrees, parseMoney } from './money.ts'
-import type { Sum } from './proseSums.ts'
+import { agreesWithCalculation, parseMoney } from './money.ts'
+import type { ProseSum } from './proseSums.ts'
 
 /** A value that may have several figures. */
-export type Value = Sum & {
+export type Value = ProseSum & {
   isLabelled?: boolean
   /** The words after an equals sign. `expected` is what the working comes to, if that is another amount. */
   result?: Span & { expected?: Amount }
@@ -52,7 +52,10 @@ function withResult(text: string, value: Value): Value {
   const isWhole = !/[+＋×*＊/÷]\s*$|[\d元]-$/u.test(text.slice(Math.max(0, from - 3), from))
   const expected = isWhole ? parseMoney(working, value.amount.unit) : null
   const span = { start: value.end - result.length, end: value.end }
-  return { ...value, result: expected && !agrees(value.amount, expected) ? { ...span, expected } : span }
+  return {
+    ...value,
+    result: expected && !agreesWithCalculation(value.amount, expected) ? { ...span, expected } : span,
+  }
 }
 
 /** Joins a price and its count or its result into one value. What follows an equals sign is the result. */

@@ -3,7 +3,7 @@ import { describe } from '../merging/conflict.ts'
 import { haveSameLines, keepListsConsecutive } from '../merging/listNumbers.ts'
 import { type Attrs, sameList, sameNode } from '../node.ts'
 import type { Body } from '../outline.ts'
-import type { Change } from '../storedChange.ts'
+import type { StoredChange } from '../storedChange.ts'
 import { CLASHES } from './clashes.ts'
 import type { Guard } from './guard.ts'
 import { MISPLACEMENTS, ORDER, PASSING } from './misplacement.ts'
@@ -39,7 +39,7 @@ function obstacleOf(trial: Trial): Obstacle | null {
   return changed(OBSTACLES.some((one) => one === guard) ? blocksInTheWay(trial) : trial.blocks)
 }
 
-function applyToBlocks(body: Body, change: Change): Attempt {
+function applyToBlocks(body: Body, change: StoredChange): Attempt {
   const trial = tryChange(body, change)
   return { body: keepMonthHeadings(body, trial.result, trial.to), obstacle: obstacleOf(trial) }
 }
@@ -48,7 +48,7 @@ function applyToBlocks(body: Body, change: Change): Attempt {
  * Rewords one block that is still as the change found it. There is nothing to merge, to guard or to renumber, each of
  * which would go through the whole text. Null for any other change.
  */
-function rewordUntouched(body: Body, { from, to, move, places }: Change): Attempt | null {
+function rewordUntouched(body: Body, { from, to, move, places }: StoredChange): Attempt | null {
   const [[old], [wanted]] = [from, to]
   if (!old || !wanted || from.length + to.length > 2 || move.length > 0 || places !== undefined) return null
   const id = old.attrs['id']
@@ -63,7 +63,7 @@ function rewordUntouched(body: Body, { from, to, move, places }: Change): Attemp
 }
 
 /** Null if no cell has the change's id. */
-function applyToCell(nodes: Body, change: Change): Attempt | null {
+function applyToCell(nodes: Body, change: StoredChange): Attempt | null {
   for (let index = 0, node = nodes[0]; node; node = nodes[++index]) {
     const { attrs, children } = node
     const attempt =
@@ -75,13 +75,13 @@ function applyToCell(nodes: Body, change: Change): Attempt | null {
   return null
 }
 
-const attemptOf = (body: Body, change: Change, front?: Attrs): Attempt | null =>
+const attemptOf = (body: Body, change: StoredChange, front?: Attrs): Attempt | null =>
   change.cell === null
     ? (rewordUntouched(body, change) ?? keepListsConsecutive(body, change, applyToBlocks, front))
     : applyToCell(body, change)
 
 /** The text with all of the changes. Null as soon as one does not apply. */
-export function bodyAfter(changes: readonly Change[], current: Body): Body | null {
+export function bodyAfter(changes: readonly StoredChange[], current: Body): Body | null {
   let body = current
   for (const change of changes) {
     const attempt = change.isContested ? null : attemptOf(body, change)
@@ -92,7 +92,7 @@ export function bodyAfter(changes: readonly Change[], current: Body): Body | nul
 }
 
 /** Applies all of the changes, or says what is in the way of the first that does not apply. */
-export function applyChanges(changes: readonly Change[], current: Body, front?: Attrs): ChangeResult {
+export function applyChanges(changes: readonly StoredChange[], current: Body, front?: Attrs): ChangeResult {
   let body = current
   let obstacle: Obstacle | null = null
   for (const change of changes) {

@@ -1,9 +1,9 @@
 import { idsOf } from '../node.ts'
 import { hasId } from '../outline.ts'
-import type { Change } from '../storedChange.ts'
+import type { StoredChange } from '../storedChange.ts'
 
 /** What a change does. The stored form does not say. */
-export type ChangeKind =
+export type StoredChangeKind =
   /** Adds blocks. */
   | 'insertion'
   /** Removes blocks. */
@@ -17,7 +17,11 @@ export type ChangeKind =
   /** Moves blocks that it names without holding them, as a conflict over a position does. */
   | 'position'
 
-export function kindOf({ from, to, move }: Pick<Change, 'from' | 'to' | 'move'>): ChangeKind {
+export function changeKindOf({
+  from,
+  to,
+  move,
+}: Pick<StoredChange, 'from' | 'to' | 'move'>): StoredChangeKind {
   if (to.length === 0) return move.length > 0 ? 'position' : 'deletion'
   if (from.length === 0) return 'insertion'
   if (move.length > 0) return 'move'
@@ -25,8 +29,8 @@ export function kindOf({ from, to, move }: Pick<Change, 'from' | 'to' | 'move'>)
   return from.length === 1 && keepsBlock ? 'edit' : 'replacement'
 }
 
-export const movesBlocks = (kind: ChangeKind): boolean => kind === 'move' || kind === 'position'
+export const movesBlocks = (kind: StoredChangeKind): boolean => kind === 'move' || kind === 'position'
 
 /** Whether it holds blocks both as they were and as they are wanted. */
-export const rewritesBlocks = (kind: ChangeKind): boolean =>
+export const rewritesBlocks = (kind: StoredChangeKind): boolean =>
   kind === 'edit' || kind === 'replacement' || kind === 'move'

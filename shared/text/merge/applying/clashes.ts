@@ -4,7 +4,7 @@ import { NODES } from '../../schema.ts'
 import { describe } from '../merging/conflict.ts'
 import { idsOf } from '../node.ts'
 import { type Body, firstIds, hasId } from '../outline.ts'
-import type { Change } from '../storedChange.ts'
+import type { StoredChange } from '../storedChange.ts'
 import { rewritesBlocks } from './changeKind.ts'
 import type { Guard } from './guard.ts'
 import type { Trial } from './trial.ts'
@@ -12,7 +12,7 @@ import type { Trial } from './trial.ts'
 type Texts = Record<'was' | 'wanted' | 'now' | 'merged', string>
 
 /** A change stores only some rows of a table. The rows above and below those say nothing about its words. */
-function withinStoredRows(nodes: Body, { from, to }: Change): Body {
+function withinStoredRows(nodes: Body, { from, to }: StoredChange): Body {
   const stored = firstIds([...from, ...to].flatMap(({ children }) => children))
   return nodes.map((node) => {
     const isStored = node.children.map((row) => node.type === NODES.table && hasId(row, stored))

@@ -3,21 +3,21 @@ import { longestIncreasingSubsequence } from '#shared/plan/compare/longestIncrea
 import { copyValues } from '../attributes.ts'
 import { alignVersions, DisjointSets } from '../matching/clusters.ts'
 import { withoutRenumbering } from '../merging/listNumbers.ts'
-import { type Body, hasId, isHeading, monthsOf } from '../outline.ts'
+import { type Body, hasId, isHeading, monthsAttribute } from '../outline.ts'
 import { idsOf, type Node, withoutSource } from '../node.ts'
 import { baseLineOf } from '../tokens.ts'
 
 /** Blocks before and after a change. */
-export type Version = { from: Body; to: Body }
+export type ChangedGroup = { from: Body; to: Body }
 
-export type Comparison = {
+export type BodyComparison = {
   base: Body
   /** Block for block the wanted text, without the differences that only follow from others. */
   wanted: Body
   /** The base's block for a wanted one. */
   original: Map<Node | undefined, Node>
   /** Blocks that exchanged text; usually one block, or a new or a deleted one. */
-  groups: Version[]
+  groups: ChangedGroup[]
 }
 
 const withValues = (node: Node, source: Node | undefined, ...names: string[]): Node =>
@@ -25,7 +25,7 @@ const withValues = (node: Node, source: Node | undefined, ...names: string[]): N
 
 const areItems = (...nodes: Body): boolean => nodes.every(({ attrs }) => 'listItem' in attrs)
 
-export function compare(base: Body, target: Body): Comparison {
+export function compare(base: Body, target: Body): BodyComparison {
   const lines = alignVersions({ base, ours: withoutRenumbering(base, target), theirs: base }).ours
   // Enter or a paste can give a text another id. It gets its own back, and the block that had that one takes the other.
   const traded = new Map<unknown, Node>()
@@ -46,7 +46,7 @@ export function compare(base: Body, target: Body): Comparison {
     // A month's heading passing from one item to another is no change of either.
     if (
       old &&
-      monthsOf(node) === monthsOf(old) &&
+      monthsAttribute(node) === monthsAttribute(old) &&
       !('monthHeading' in node.attrs && 'monthHeading' in old.attrs)
     )
       node = withValues(node, old, 'monthHeading')
@@ -68,7 +68,7 @@ export function compare(base: Body, target: Body): Comparison {
 }
 
 /** The heading that each other block is under. */
-export function headingsOf(body: Body): Map<Node | undefined, Node | undefined> {
+export function headingsAbove(body: Body): Map<Node | undefined, Node | undefined> {
   const headings = new Map<Node | undefined, Node | undefined>()
   let heading: Node | undefined
   for (const node of body) {
@@ -79,11 +79,14 @@ export function headingsOf(body: Body): Map<Node | undefined, Node | undefined> 
 }
 
 export const changesMonth = (node: Node, old: Node | undefined): boolean =>
-  node.type === old?.type && monthsOf(node) !== monthsOf(old)
+  node.type === old?.type && monthsAttribute(node) !== monthsAttribute(old)
 
 /** The fewest moves that explain the order, given that a block with another section or month has moved. A tie goes to the `likely` ids. */
-export function findMoved({ base, wanted, original }: Comparison, likely: readonly string[] = []): Node[] {
-  const [before, after] = [headingsOf(base), headingsOf(wanted)]
+export function findMoved(
+  { base, wanted, original }: BodyComparison,
+  likely: readonly string[] = [],
+): Node[] {
+  const [before, after] = [headingsAbove(base), headingsAbove(wanted)]
   const known = wanted.filter((node) => original.has(node))
   const positions = new Map<Node | undefined, number>(base.map((node, index) => [node, index]))
   const placeOf = (node: Node | undefined): number => positions.get(original.get(node)) ?? 0

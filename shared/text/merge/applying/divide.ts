@@ -1,12 +1,19 @@
 /** Divides the difference between two texts into changes that can be applied alone, and in any order. */
 import { copyValues } from '../attributes.ts'
-import { changesMonth, compare, type Comparison, findMoved, headingsOf, type Version } from './comparison.ts'
-import { createChange, divideEdits, type Selection } from './divideEdits.ts'
-import { type Body, firstIds, hasId, isHeading, levelOf, monthsOf, until } from '../outline.ts'
+import {
+  changesMonth,
+  compare,
+  type BodyComparison,
+  findMoved,
+  headingsAbove,
+  type ChangedGroup,
+} from './comparison.ts'
+import { createChange, divideEdits, type ChangeSelection } from './divideEdits.ts'
+import { type Body, firstIds, hasId, isHeading, outlineLevel, monthsAttribute, until } from '../outline.ts'
 import { describePlace } from '../describePlace.ts'
-import { MONTH } from './months.ts'
+import { MONTH_ATTRIBUTES } from './months.ts'
 import { at, idsOf, type Node } from '../node.ts'
-import type { Change, Place } from '../storedChange.ts'
+import type { StoredChange, ChangePlace } from '../storedChange.ts'
 import { verifyDivision } from './verifyDivision.ts'
 
 type Test = (node: Node) => boolean
@@ -19,8 +26,8 @@ function runsOf(nodes: Body, follows: Link): Node[][] {
     const run = runs.at(-1) ?? []
     const [first = node, last] = [run[0], run.at(-1)]
     const belongs = isHeading(first)
-      ? levelOf(node) > levelOf(first)
-      : !isHeading(node) && monthsOf(node) === monthsOf(first)
+      ? outlineLevel(node) > outlineLevel(first)
+      : !isHeading(node) && monthsAttribute(node) === monthsAttribute(first)
     if (last && belongs && follows(last, node)) run.push(node)
     else runs.push([node])
   }
@@ -34,15 +41,15 @@ const adjoins =
     body.slice(body.indexOf(previous) + 1).find(counts) === node
 
 class Division {
-  private readonly texts: Comparison
-  private readonly selection: Selection | undefined
+  private readonly texts: BodyComparison
+  private readonly selection: ChangeSelection | undefined
   private readonly moved: Set<Node>
   /** The base's blocks that the wanted text has too. */
   private readonly kept: Set<Node>
   private readonly wantedById: Map<string, Node>
-  private readonly headings: ReturnType<typeof headingsOf>
+  private readonly headings: ReturnType<typeof headingsAbove>
 
-  constructor(texts: Comparison, moved: Body, selection: Selection | undefined) {
+  constructor(texts: BodyComparison, moved: Body, selection: ChangeSelection | undefined) {
     this.texts = texts
     this.selection = selection
     this.moved = new Set(moved)
@@ -50,7 +57,7 @@ class Division {
     this.wantedById = new Map(
       texts.wanted.toReversed().flatMap((node) => idsOf(node).map((id) => [id, node] as const)),
     )
-    this.headings = headingsOf(texts.base)
+    this.headings = headingsAbove(texts.base)
   }
 
   readonly isSettled: Test = (node) => this.texts.original.has(node) && !this.moved.has(node)
@@ -64,7 +71,7 @@ class Division {
     return idsOf(node).find((one) => hasId(this.oldOf(node), [one])) ?? id
   }
 
-  private readonly placeOf = (run: Body): Place => {
+  private readonly placeOf = (run: Body): ChangePlace => {
     const { base, wanted, original } = this.texts
     const [first, last] = [at(run, 0), at(run, run.length - 1)]
     const start = wanted.indexOf(first)
@@ -89,7 +96,7 @@ class Division {
   }
 
   /** Whether a block has to be placed: it moves, or it is new and not next to a part of its text that stays. */
-  private isLoose(node: Node, group: Version, steps = [-1, 1]): boolean {
+  private isLoose(node: Node, group: ChangedGroup, steps = [-1, 1]): boolean {
     const { wanted, original } = this.texts
     if (original.has(node)) return this.moved.has(node)
     const follows = adjoins(wanted, (one) => original.has(one) || group.to.includes(one))
@@ -101,11 +108,11 @@ class Division {
   }
 
   /** The edits of blocks that both texts have. One block's move is a change of its own, and has its new month. */
-  private edits(group: Version): Change[] {
+  private edits(group: ChangedGroup): StoredChange[] {
     const { base, wanted } = this.texts
     const [old, node] = [at(group.from, 0), at(group.to, 0)]
     if (this.isSingle(group)) {
-      const attrs = changesMonth(node, old) ? copyValues(node.attrs, old.attrs, MONTH) : node.attrs
+      const attrs = changesMonth(node, old) ? copyValues(node.attrs, old.attrs, MONTH_ATTRIBUTES) : node.attrs
       return divideEdits(base, { from: [old], to: [{ ...node, attrs }] }, this.selection)
     }
     const places = runsOf(
@@ -118,16 +125,16 @@ class Division {
     ]
   }
 
-  private readonly isSingle = ({ from, to }: Version): boolean =>
+  private readonly isSingle = ({ from, to }: ChangedGroup): boolean =>
     from.length === 1 && to.length === 1 && this.texts.original.has(to[0])
 
-  private move(run: Body): Change {
+  private move(run: Body): StoredChange {
     const from = run.map(this.oldOf)
     const to = run.map((node, index) => {
       const old = at(from, index)
       // A number that was pinned in its old month would be wrong in the new one.
-      const names = changesMonth(node, old) ? [...MONTH, 'number'] : MONTH
-      return changesMonth(node, old) || monthsOf(old)
+      const names = changesMonth(node, old) ? [...MONTH_ATTRIBUTES, 'number'] : MONTH_ATTRIBUTES
+      return changesMonth(node, old) || monthsAttribute(old)
         ? { ...old, attrs: copyValues(old.attrs, (node.type === old.type ? node : old).attrs, names) }
         : old
     })
@@ -138,23 +145,23 @@ class Division {
     }
   }
 
-  private insertion(to: Body): Change {
+  private insertion(to: Body): StoredChange {
     const place = this.placeOf(to)
     return { version: 1, cell: null, after: place.above, move: [], places: [place], from: [], to: [...to] }
   }
 
   /** The changes of these groups, in the order of the wanted text. */
-  changes(groups: readonly Version[]): Change[] {
+  changes(groups: readonly ChangedGroup[]): StoredChange[] {
     const { base, wanted, original } = this.texts
-    const blocks = (body: Body, test: (group: Version) => boolean): Body => {
+    const blocks = (body: Body, test: (group: ChangedGroup) => boolean): Body => {
       const chosen = new Set(groups.filter(test).flatMap(({ from, to }) => [...from, ...to]))
       return body.filter((node) => chosen.has(node))
     }
     const movesWith: Link = (previous, node) =>
       adjoins(wanted, (one) => original.has(one))(previous, node) &&
       adjoins(base, (one) => this.kept.has(one))(this.oldOf(previous), this.oldOf(node))
-    const byBlock = new Map<Node | undefined, Change[]>()
-    const add = (node: Node | undefined, ...changes: Change[]): unknown =>
+    const byBlock = new Map<Node | undefined, StoredChange[]>()
+    const add = (node: Node | undefined, ...changes: StoredChange[]): unknown =>
       byBlock.set(node, [...(byBlock.get(node) ?? []), ...changes])
     for (const run of runsOf(
       blocks(wanted, this.isSingle).filter((node) => this.moved.has(node)),
@@ -182,9 +189,9 @@ class Division {
 export function changesBetween(
   base: Body,
   wanted: Body,
-  selection?: Selection,
+  selection?: ChangeSelection,
   likelyMoved?: readonly string[],
-): Change[] {
+): StoredChange[] {
   const texts = compare(base, wanted)
   if (selection === undefined) {
     const division = new Division(texts, findMoved(texts, likelyMoved), selection)

@@ -5,8 +5,8 @@ import { pushAll, spliced } from '../arrays.ts'
 import { sameContent } from '../attributes.ts'
 import { bodyAfter } from './change.ts'
 import { alignVersions } from '../matching/clusters.ts'
-import type { Version } from './comparison.ts'
-import { AXES, type Axis, buildRows, keysOf, matchTracks, readGrid } from '../matching/grid.ts'
+import type { ChangedGroup } from './comparison.ts'
+import { AXES, type Axis, buildGridRows, keysOf, matchTracks, trackGridOf } from '../matching/grid.ts'
 import { createScript, type Hunk } from '../merging/hunks.ts'
 import {
   addTo,
@@ -19,13 +19,13 @@ import {
   sameList,
   withoutSource,
 } from '../node.ts'
-import { type Body, firstIds, hasId, sectionsOf } from '../outline.ts'
-import { NEIGHBOURS } from '../describePlace.ts'
-import type { Change } from '../storedChange.ts'
+import { type Body, firstIds, hasId, sectionIdsOf } from '../outline.ts'
+import { REMEMBERED_NEIGHBOURS } from '../describePlace.ts'
+import type { StoredChange } from '../storedChange.ts'
 import { isBreak, type Token } from '../tokens.ts'
 
 /** The blocks whose changes are wanted, and those of them that are to move. Both are ids of either text. */
-export type Selection = { blocks: readonly string[]; moved: readonly string[] }
+export type ChangeSelection = { blocks: readonly string[]; moved: readonly string[] }
 
 const CLAUSE_END = /^[，。；：！？,.;:!?\n]?$/u
 const SENTENCE_END = /^[。！？.!?\n]?$/u
@@ -38,16 +38,16 @@ const isSame = (a: Node, b: Node): boolean =>
   sameContent(a, b) && a.attrs['monthHeading'] === b.attrs['monthHeading']
 
 /** The change of some blocks of `base`, with their neighbours. `origin` are those blocks, if `from` is a part of them. */
-export function createChange(base: Body, { from, to }: Version, origin = from): Change {
+export function createChange(base: Body, { from, to }: ChangedGroup, origin = from): StoredChange {
   const [start, end] = [base.indexOf(at(origin, 0)), base.indexOf(at(origin, origin.length - 1)) + 1]
-  const above = base.slice(Math.max(0, start - NEIGHBOURS), start).reverse()
+  const above = base.slice(Math.max(0, start - REMEMBERED_NEIGHBOURS), start).reverse()
   return {
     version: 1,
     cell: null,
     after: firstIds(above),
-    before: firstIds(base.slice(end, end + NEIGHBOURS)),
+    before: firstIds(base.slice(end, end + REMEMBERED_NEIGHBOURS)),
     ...(above[0]?.runs[0] && { preceding: ownText(above[0]) }),
-    sections: sectionsOf(base, origin),
+    sections: sectionIdsOf(base, origin),
     move: [],
     from: from.map(withoutSource),
     to: to.map(withoutSource),
@@ -75,7 +75,7 @@ function areApart(first: Hunk, second: Hunk, base: readonly Token[], bySentence:
 const wordsOf = (nodes: Body): string => nodes.map(ownText).join('\n')
 
 /** Whether words change while fields come or go. A value may then move between them, so no clause can go alone. */
-function movesValues({ from, to }: Version): boolean {
+function movesValues({ from, to }: ChangedGroup): boolean {
   const [old = '', now = ''] = [from, to].map(wordsOf)
   const [before, after] = [old, now].map((text) =>
     fieldsIn(text)
@@ -88,7 +88,7 @@ function movesValues({ from, to }: Version): boolean {
 const isKept = (a: Node, b: Node): boolean => a.attrs['id'] === b.attrs['id'] && isSame(a, b)
 
 /** Each split or join, the edits of each clause, and the new types and formats. */
-function byClause({ from, to }: Version): Version[] {
+function byClause({ from, to }: ChangedGroup): ChangedGroup[] {
   const lines = alignVersions({ base: from, ours: to, theirs: from })
   const script = createScript(lines)
   if (script === null) return []
@@ -114,8 +114,8 @@ function byClause({ from, to }: Version): Version[] {
 }
 
 /** The parts, if there are at `least` so many and they add up to the whole in either order. Otherwise the whole. */
-function verified(parts: Version[], whole: Version, least = 2): Version[] {
-  const gives = (order: Version[]): boolean => {
+function verified(parts: ChangedGroup[], whole: ChangedGroup, least = 2): ChangedGroup[] {
+  const gives = (order: ChangedGroup[]): boolean => {
     const changes = order.map((part) => ({
       ...createChange(whole.from, part, originOf(whole, part)),
       keepsNumbers: true,
@@ -126,15 +126,15 @@ function verified(parts: Version[], whole: Version, least = 2): Version[] {
   return parts.length >= least && gives(parts) && gives(parts.toReversed()) ? parts : [whole]
 }
 
-const originOf = (whole: Version, { from }: Version): Body =>
+const originOf = (whole: ChangedGroup, { from }: ChangedGroup): Body =>
   whole.from.includes(at(from, 0)) ? from : whole.from
 
-const divideText = (whole: Version): Version[] =>
+const divideText = (whole: ChangedGroup): ChangedGroup[] =>
   sameList(whole.from, whole.to, isSame) ? [] : verified(byClause(whole), whole)
 
 /** Each run of new rows or columns, and each deleted or selected one. None if the table must change as a whole. */
-function byTrack(table: Node, layout: Node, axis: Axis, selection?: Selection): Version[] {
-  const [base, wanted] = [readGrid(withoutSource(table), 'b'), readGrid(layout, 'w')]
+function byTrack(table: Node, layout: Node, axis: Axis, selection?: ChangeSelection): ChangedGroup[] {
+  const [base, wanted] = [trackGridOf(withoutSource(table), 'b'), trackGridOf(layout, 'w')]
   matchTracks(base, wanted)
   const [before, after] = [keysOf(base[axis]), keysOf(wanted[axis])]
   const known = new Set(idsOf(table))
@@ -179,7 +179,9 @@ function byTrack(table: Node, layout: Node, axis: Axis, selection?: Selection): 
       .map((list) =>
         isLocal ? list.slice(Math.max(0, start - ROWS_AROUND), list.length - end + ROWS_AROUND) : list,
       )
-      .map((list) => buildRows({ row: keysOf(base.row), column: keysOf(base.column), [axis]: list }, cells))
+      .map((list) =>
+        buildGridRows({ row: keysOf(base.row), column: keysOf(base.column), [axis]: list }, cells),
+      )
     return from && to && !sameList(before, keys)
       ? { from: [{ ...table, children: from }], to: [{ ...table, children: to }] }
       : []
@@ -187,7 +189,12 @@ function byTrack(table: Node, layout: Node, axis: Axis, selection?: Selection): 
 }
 
 /** Selected rows and columns are one change, because the cells where they cross belong to neither alone. */
-function withCrossings(tracks: Version[], old: Node, layout: Node, selection: Selection): Version[] {
+function withCrossings(
+  tracks: ChangedGroup[],
+  old: Node,
+  layout: Node,
+  selection: ChangeSelection,
+): ChangedGroup[] {
   if (AXES.some((axis) => byTrack(old, layout, axis, selection).length === 0)) return tracks
   let to: Body = [old]
   for (const axis of AXES) {
@@ -199,11 +206,11 @@ function withCrossings(tracks: Version[], old: Node, layout: Node, selection: Se
   return [{ from: [old], to }]
 }
 
-function divideTable(base: Body, old: Node, table: Node, selection?: Selection): Change[] {
+function divideTable(base: Body, old: Node, table: Node, selection?: ChangeSelection): StoredChange[] {
   const originals = new Map(
     old.children.flatMap(({ children }) => children.map((cell) => [cell.attrs['id'], cell])),
   )
-  const edits: Change[] = []
+  const edits: StoredChange[] = []
   const withOldText = (cell: Node): Node => {
     const { id } = cell.attrs
     const from = originals.get(id)?.children
@@ -230,7 +237,7 @@ function divideTable(base: Body, old: Node, table: Node, selection?: Selection):
   return [...parts.map((part) => createChange(base, part, [old])), ...edits]
 }
 
-export function divideEdits(base: Body, whole: Version, selection?: Selection): Change[] {
+export function divideEdits(base: Body, whole: ChangedGroup, selection?: ChangeSelection): StoredChange[] {
   const [old, node] = [at(whole.from, 0), at(whole.to, 0)]
   if (old.type === NODES.table && node.type === NODES.table) return divideTable(base, old, node, selection)
   const parts = divideText(whole)

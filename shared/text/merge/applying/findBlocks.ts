@@ -3,16 +3,16 @@ import { pushAll } from '../arrays.ts'
 import { alignVersions, nodesOf } from '../matching/clusters.ts'
 import { idsOf } from '../node.ts'
 import { type Body, hasId, isHeading, until } from '../outline.ts'
-import type { Change } from '../storedChange.ts'
+import type { StoredChange } from '../storedChange.ts'
 
-export type Found = {
+export type FoundBlocks = {
   blocks: Body
   /** The block above as it was, if the text was joined to it. It is then among `blocks`. */
   context: Body
 }
 
 /** The blocks with the change's ids, and what a split or a join made of them. */
-export function findBlocks(body: Body, change: Change): Found {
+export function findBlocks(body: Body, change: StoredChange): FoundBlocks {
   const { cell, from, to, after, before, preceding, places = [] } = change
   const ids = [...from, ...to].flatMap(idsOf)
   if (from[0] === undefined) return { blocks: body.filter((node) => hasId(node, ids)), context: [] }

@@ -1,18 +1,18 @@
 /** Guards on where a change's blocks have landed. */
 import { idsOf, sameList } from '../node.ts'
-import { type Body, hasId, isHeading, monthsOf, sectionOf, sectionsOf } from '../outline.ts'
-import type { Place } from '../storedChange.ts'
+import { type Body, hasId, isHeading, monthsAttribute, sectionOf, sectionIdsOf } from '../outline.ts'
+import type { ChangePlace } from '../storedChange.ts'
 import type { Guard } from './guard.ts'
-import type { Placement, Trial } from './trial.ts'
+import type { TrialPlacement, Trial } from './trial.ts'
 
 /** Whether the section and the block above are both gone, so that the place is a guess. */
-function isLost(body: Body, { section, above, unsettled = [] }: Place): boolean {
+function isLost(body: Body, { section, above, unsettled = [] }: ChangePlace): boolean {
   const nearest = above.find((id) => !unsettled.includes(id))
   return nearest !== undefined && !body.some((node) => hasId(node, section ? [section, nearest] : above))
 }
 
 /** Whether a moved block has followed its heading away from the blocks that it was to stay beside. */
-function leavesNeighbours(before: Body, after: Body, place: Place): boolean {
+function leavesNeighbours(before: Body, after: Body, place: ChangePlace): boolean {
   const [id = ''] = place.blocks
   const was = sectionOf(before, id)
   if (was === undefined || was === sectionOf(after, id)) return false
@@ -24,14 +24,16 @@ function leavesNeighbours(before: Body, after: Body, place: Place): boolean {
 }
 
 /** Whether moved blocks are still on the same side of the neighbour that they were to pass, although that is near. */
-function failsToPass({ change, result }: Trial, { place, run }: Placement): boolean {
+function failsToPass({ change, result }: Trial, { place, run }: TrialPlacement): boolean {
   const [first] = run
   if (first === undefined || !hasId(first, change.move) || place.isSection) return false
   const offsetOf = (id: string | undefined, former: readonly string[] = []): number => {
     if (id === undefined || !former.includes(id) || place.unsettled?.includes(id)) return 0
     const node = result.find((one) => hasId(one, [id]))
     const isNear =
-      node && monthsOf(node) === monthsOf(first) && sectionsOf(result, [node, first]).length === 1
+      node &&
+      monthsAttribute(node) === monthsAttribute(first) &&
+      sectionIdsOf(result, [node, first]).length === 1
     return isNear ? result.indexOf(node) - result.indexOf(first) : 0
   }
   return offsetOf(place.below[0], change.after) < 0 || offsetOf(place.above[0], change.before) > 0
@@ -63,7 +65,7 @@ export const ORDER: Guard<Trial> = {
 }
 
 /** For each run of new or moved blocks. `body` is the text before the change. */
-export const MISPLACEMENTS: readonly Guard<Placement & { body: Body }>[] = [
+export const MISPLACEMENTS: readonly Guard<TrialPlacement & { body: Body }>[] = [
   {
     name: 'what it moves is gone',
     example: {

@@ -2,14 +2,14 @@
 import { liftMonthHeading } from '../merging/arrange.ts'
 import { copyValues } from '../attributes.ts'
 import { at, idsOf, type Node } from '../node.ts'
-import { type Body, hasId, monthsOf } from '../outline.ts'
-import type { Place } from '../storedChange.ts'
+import { type Body, hasId, monthsAttribute } from '../outline.ts'
+import type { ChangePlace } from '../storedChange.ts'
 
 /** The attributes that say which month an item is in. */
-export const MONTH = ['months', 'monthHeading']
+export const MONTH_ATTRIBUTES = ['months', 'monthHeading']
 
 /** Whether an item has passed a neighbour of its month. It was then moved itself, and its heading not just retyped. */
-function hasLeft(item: Node, { above, below, month = [], unsettled = [] }: Place, body: Body): boolean {
+function hasLeft(item: Node, { above, below, month = [], unsettled = [] }: ChangePlace, body: Body): boolean {
   const others = (ids: readonly string[]): string[] =>
     ids.filter((id) => ![...month, ...unsettled].includes(id))
   const position = body.indexOf(item)
@@ -17,19 +17,19 @@ function hasLeft(item: Node, { above, below, month = [], unsettled = [] }: Place
 }
 
 /** A new or moved item goes with the other items of its month, if all of those were moved to another. */
-export function followMonth(node: Node, places: readonly Place[], from: Body, body: Body): Node {
+export function followMonth(node: Node, places: readonly ChangePlace[], from: Body, body: Body): Node {
   const [id = ''] = idsOf(node)
   const place = places.find(({ blocks }) => blocks.includes(id))
   const mates = new Set(place?.month)
   if (mates.size === 0) return node
   const found = body.filter((one) => mates.has(idsOf(one)[0] ?? ''))
-  const [months, ...others] = new Set(found.map(monthsOf))
+  const [months, ...others] = new Set(found.map(monthsAttribute))
   if (place && found.length === 1 && hasLeft(at(found, 0), place, body)) return node
-  const former = monthsOf(from.find((one) => idsOf(one)[0] === id))
-  if (!months || others.length > 0 || !monthsOf(node) || months === monthsOf(node)) return node
+  const former = monthsAttribute(from.find((one) => idsOf(one)[0] === id))
+  if (!months || others.length > 0 || !monthsAttribute(node) || months === monthsAttribute(node)) return node
   // An item that is to leave that month does not follow back into it, and one that keeps its month stays.
-  if (months === former || monthsOf(node) === former) return node
-  return { ...node, attrs: copyValues(node.attrs, { months }, MONTH) }
+  if (months === former || monthsAttribute(node) === former) return node
+  return { ...node, attrs: copyValues(node.attrs, { months }, MONTH_ATTRIBUTES) }
 }
 
 /** A month's heading is stored on its first item. It stays with the month when that one leaves, or another comes first. */
@@ -41,18 +41,27 @@ export function keepMonthHeadings(current: Body, result: Body, written: Body): B
     if ('monthHeading' in node.attrs) first = node
     const position = positions.get(node.attrs['id']) ?? -1
     const heir = body[position]
-    if (!first || !heir || monthsOf(node) !== monthsOf(first) || monthsOf(heir) !== monthsOf(first)) continue
-    if (first !== node) body[position] = { ...heir, attrs: copyValues(heir.attrs, first.attrs, MONTH) }
+    if (
+      !first ||
+      !heir ||
+      monthsAttribute(node) !== monthsAttribute(first) ||
+      monthsAttribute(heir) !== monthsAttribute(first)
+    )
+      continue
+    if (first !== node)
+      body[position] = { ...heir, attrs: copyValues(heir.attrs, first.attrs, MONTH_ATTRIBUTES) }
     first = undefined
   }
-  const months = new Set(written.map(monthsOf))
+  const months = new Set(written.map(monthsAttribute))
   // A text may repeat a month's heading, and those words stay.
   const repeated = new Set(
     current.flatMap((node, index) =>
-      'monthHeading' in node.attrs && monthsOf(current[index - 1]) === monthsOf(node) ? node.attrs['id'] : [],
+      'monthHeading' in node.attrs && monthsAttribute(current[index - 1]) === monthsAttribute(node)
+        ? node.attrs['id']
+        : [],
     ),
   )
   for (const [position, node] of body.entries())
-    if (months.has(monthsOf(node)) && !repeated.has(node.attrs['id'])) liftMonthHeading(body, position)
+    if (months.has(monthsAttribute(node)) && !repeated.has(node.attrs['id'])) liftMonthHeading(body, position)
   return body
 }

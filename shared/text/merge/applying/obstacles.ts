@@ -2,16 +2,20 @@
 import { wordDifference } from '#shared/plan/compare/wordDifference.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { idsOf, type Node, ownText } from '../node.ts'
-import { type Body, hasId, isHeading, sectionsOf, until } from '../outline.ts'
+import { type Body, hasId, isHeading, sectionIdsOf, until } from '../outline.ts'
 import type { Guard } from './guard.ts'
-import { LONG_PHRASE, phrasesNotIn, plainText, spaced } from './phrases.ts'
+import { LONG_PHRASE, phrasesNotIn, normalizedLines, spaced } from './phrases.ts'
 import type { Situation } from './trial.ts'
 
-const spacedTextOf = memoizeWeak((node: Node) => spaced(plainText([node])))
+const spacedTextOf = memoizeWeak((node: Node) => spaced(normalizedLines([node])))
 
 /** The one other block that has each long phrase which the change removes and its own blocks have lost. */
 function findStrayed({ body, blocks, change }: Situation): Body {
-  const [was, wanted, now] = [plainText(change.from), plainText(change.to), plainText(blocks)]
+  const [was, wanted, now] = [
+    normalizedLines(change.from),
+    normalizedLines(change.to),
+    normalizedLines(blocks),
+  ]
   // Blocks that have its new words got them by the same edit, not by a cut.
   if (now === wanted && wordDifference(was, wanted).some(({ kind }) => kind === 'added')) return []
   const gone = phrasesNotIn(was, `${wanted}\n${now}`, LONG_PHRASE)
@@ -34,7 +38,7 @@ function findOrphaned({ body, blocks, kind, change: { before } }: Situation): Bo
 function isInOtherSection({ body, blocks, kind, change: { sections, places = [] } }: Situation): boolean {
   if (kind === 'edit' || kind === 'deletion' || sections === undefined || places[0]?.isSection) return false
   const allowed = [...sections, ...places.map(({ section = '' }) => section)]
-  return sectionsOf(body, blocks).some((section) => !allowed.includes(section))
+  return sectionIdsOf(body, blocks).some((section) => !allowed.includes(section))
 }
 
 /** A split or a paste also has places, for new blocks that are not next to the old ones. */
@@ -60,7 +64,7 @@ function demotesSplitHeading({ blocks, change: { from, to } }: Situation): boole
 }
 
 const spansSections = ({ body, blocks, change }: Situation): boolean =>
-  change.from.length > 1 && sectionsOf(body, blocks).length > 1
+  change.from.length > 1 && sectionIdsOf(body, blocks).length > 1
 
 const lacksKeptBlock = ({ blocks, change: { from, to } }: Situation): boolean =>
   from.some((node) => indexIn(to, node) >= 0 && indexIn(blocks, node) < 0)

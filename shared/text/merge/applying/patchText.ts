@@ -1,5 +1,5 @@
 import { describe } from '../merging/conflict.ts'
-import type { Change } from '../storedChange.ts'
+import type { StoredChange } from '../storedChange.ts'
 
 /** Two lists without their common start and end. */
 export function trimCommon<T>(
@@ -22,11 +22,11 @@ export function trimCommon<T>(
 const joinLines = (parts: string[]): string => parts.join('\n').replaceAll('\t', ' | ')
 
 /** The lines that a patch changes or moves, for display. */
-export function patchText({ from, to, move = [] }: Pick<Change, 'from' | 'to'> & { move?: string[] }): {
+export function patchText({ from, to, move = [] }: Pick<StoredChange, 'from' | 'to'> & { move?: string[] }): {
   before: string
   after: string
 } {
-  const lines = (nodes: Change['from']): string[] =>
+  const lines = (nodes: StoredChange['from']): string[] =>
     nodes.flatMap((node) => {
       // Only an insertion brings a month heading; a deletion leaves it to the month's other items.
       const heading = from.length === 0 && node.attrs['monthHeading']
@@ -38,12 +38,13 @@ export function patchText({ from, to, move = [] }: Pick<Change, 'from' | 'to'> &
 }
 
 /** The blocks that a suggested patch moves. */
-export const movedBy = (patch: Change | undefined): readonly string[] => (patch?.places ? patch.move : [])
+export const movedBy = (patch: StoredChange | undefined): readonly string[] =>
+  patch?.places ? patch.move : []
 
 const numbers = (months: string): number[] => months.split(',').map(Number)
 
 /** The months that a patch takes an item from and to; undefined if it changes none. */
-export function changedMonths({ from, to }: Change): { before: number[]; after: number[] } | undefined {
+export function changedMonths({ from, to }: StoredChange): { before: number[]; after: number[] } | undefined {
   for (const { attrs } of to) {
     const [old, now] = [
       from.find((node) => node.attrs['id'] === attrs['id'])?.attrs['months'],
@@ -56,7 +57,7 @@ export function changedMonths({ from, to }: Change): { before: number[]; after: 
 }
 
 /** What a patch's lines do not show: the month headings that it writes, and the months into which it puts items. */
-export function placedMonths({ from, to }: Pick<Change, 'from' | 'to'>): (string | number)[] {
+export function placedMonths({ from, to }: Pick<StoredChange, 'from' | 'to'>): (string | number)[] {
   const placed = to.flatMap(({ attrs: { id, months, monthHeading }, children }): (string | number)[] => {
     if (children.length > 0) return placedMonths({ from: [], to: [...children] })
     if (typeof monthHeading === 'string') return [monthHeading.replace(/[：:\s]+$/u, '')]
@@ -67,7 +68,7 @@ export function placedMonths({ from, to }: Pick<Change, 'from' | 'to'>): (string
 }
 
 /** `placedMonths` for programs: only numbers, and undefined without any. */
-export function suggestedMonths(patch: Change | undefined): number[] | undefined {
+export function suggestedMonths(patch: StoredChange | undefined): number[] | undefined {
   const to = patch?.to.map((node) => ({ ...node, attrs: { ...node.attrs, monthHeading: null } })) ?? []
   const months = placedMonths({ from: patch?.from ?? [], to }).filter((month) => typeof month === 'number')
   return months.length > 0 ? months : undefined

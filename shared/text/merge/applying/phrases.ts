@@ -1,13 +1,13 @@
 /** Compares texts by their words and phrases, for checks that must not depend on an alignment. */
 import { at, type Node, textOf } from '../node.ts'
-import { isFigure, splitTokens, wordsOf } from '../tokens.ts'
+import { isFigure, splitTokens, wordRuns } from '../tokens.ts'
 
 /** In Chinese characters, two to a word. Shorter phrases recur by chance. Long ones seldom do, even in a plan's formulas. */
 export const PHRASE = 4
 export const LONG_PHRASE = 6
 
 /** A line for each block, with one width of punctuation. */
-export const plainText = (nodes: readonly Node[]): string =>
+export const normalizedLines = (nodes: readonly Node[]): string =>
   nodes.map((node) => `${textOf(node).normalize('NFKC')}\n`).join('')
 
 const tokensOf = (text: string): string[] => splitTokens(text).filter((token) => token !== ' ')
@@ -19,8 +19,8 @@ const lengthOf = (token: string): number =>
 /** The text with spaces around each token, so that a search finds whole tokens only. Words and phrases have this form. */
 export const spaced = (text: string): string => spaceOut(tokensOf(text))
 
-export const wordsIn = (text: string): string[] =>
-  wordsOf(splitTokens(text).map((token) => ({ text: token }))).map((word) =>
+export const wordsInText = (text: string): string[] =>
+  wordRuns(splitTokens(text).map((token) => ({ text: token }))).map((word) =>
     spaceOut(word.map((token) => token.text)),
   )
 

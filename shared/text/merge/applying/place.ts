@@ -1,7 +1,7 @@
 /** Places new and moved blocks by their section, month and neighbours as they are now. */
 import { at, idsOf, type Node } from '../node.ts'
-import { type Body, firstIds, hasId, isHeading, levelOf, monthsOf, until } from '../outline.ts'
-import { MAX_NEIGHBOURS, type Place } from '../storedChange.ts'
+import { type Body, firstIds, hasId, isHeading, outlineLevel, monthsAttribute, until } from '../outline.ts'
+import { MAX_NEIGHBOURS, type ChangePlace } from '../storedChange.ts'
 
 /** The weight of a vote that only breaks ties. */
 const WEAK = 0.001
@@ -13,7 +13,7 @@ function indexById(body: Body): Map<string | undefined, number> {
 }
 
 /** The place directly behind the first of `after` that is left. */
-export function placeBehind(body: Body, after: string[], blocks: string[]): Place {
+export function placeBehind(body: Body, after: string[], blocks: string[]): ChangePlace {
   const others = body.filter((node) => !hasId(node, blocks))
   const index = indexById(others)
   const anchor = after.find((id) => index.has(id))
@@ -27,15 +27,15 @@ export function placeBehind(body: Body, after: string[], blocks: string[]): Plac
 }
 
 /** The first and last index at which the run can be inserted without leaving its section. */
-function sectionRange(body: Body, place: Place, index: ReturnType<typeof indexById>): [number, number] {
+function sectionRange(body: Body, place: ChangePlace, index: ReturnType<typeof indexById>): [number, number] {
   const settled = (ids: readonly string[]): number[] =>
     ids.flatMap((id) => (place.unsettled?.includes(id) ? [] : (index.get(id) ?? [])))
   const headingAbove = (position: number): number => body.slice(0, position + 1).findLastIndex(isHeading)
   const endOf = (start: number, level: number): number =>
-    start + 1 + until(body.slice(start + 1), (node) => levelOf(node) <= level).length
+    start + 1 + until(body.slice(start + 1), (node) => outlineLevel(node) <= level).length
   const named = index.get(place.section)
   const section = named === undefined ? -1 : headingAbove(named)
-  const level = body[section] === undefined ? 0 : levelOf(at(body, section))
+  const level = body[section] === undefined ? 0 : outlineLevel(at(body, section))
   if (place.isSection) return [section + 1, endOf(section, level)]
   // The neighbours decide if the heading is gone, or if they are under a subheading of it by now.
   const beside = headingAbove(settled(place.above)[0] ?? (settled(place.below)[0] ?? body.length) - 1)
@@ -50,9 +50,9 @@ const firstMonth = (months: unknown): number => Number.parseInt(String(months), 
 
 /** Scores each gap: negative where an item would part a month, or be parted from its own. Otherwise it prefers calendar order. */
 function monthScores(items: Body, first: Node): (gap: number) => number {
-  const own = monthsOf(first)
+  const own = monthsAttribute(first)
   if (!own) return () => 0
-  const months = items.map(monthsOf)
+  const months = items.map(monthsAttribute)
   const hasOwn = months.includes(own)
   const [above, below] = [nearestBefore(months), nearestBefore(months.toReversed()).reverse()]
   return (gap) => {
@@ -71,7 +71,7 @@ function nearestBefore(months: readonly unknown[]): unknown[] {
 }
 
 /** The index at which a run that starts with `first` belongs: where it `stands`, or behind what colleagues added there. */
-export function findPlace(body: Body, place: Place, first: Node, stands = -1): number {
+export function findPlace(body: Body, place: ChangePlace, first: Node, stands = -1): number {
   const index = indexById(body)
   const [start, end] = sectionRange(body, place, index)
   const votesOf = (ids: readonly string[]): { position: number; weight: number }[] =>
@@ -85,7 +85,7 @@ export function findPlace(body: Body, place: Place, first: Node, stands = -1): n
   let [best, highest] = [end, -Infinity]
   for (let gap = start; gap <= end; gap++) {
     const next = body[gap]
-    if (place.isSection && next !== undefined && levelOf(next) > levelOf(first)) continue
+    if (place.isSection && next !== undefined && outlineLevel(next) > outlineLevel(first)) continue
     const score =
       above.reduce((sum, { position, weight }) => (position < gap ? sum + weight : sum), 0) +
       below.reduce((sum, { position, weight }) => (position >= gap ? sum + weight : sum), 0) +

@@ -19,7 +19,7 @@ import {
   StoredNode,
   withoutSource,
 } from '../node.ts'
-import { Change } from '../storedChange.ts'
+import { StoredChange } from '../storedChange.ts'
 
 const LIST = String.raw`\{"type":"(?:bullet|ordered)List","attrs":\{(?:"start":\d{1,6},?|"type":"[1aAiI]",?){0,2}\}\}`
 /** A block's number is printed, but no redline shows it. */
@@ -90,7 +90,7 @@ export function plainNodes(nodes: readonly Node[], images?: ReadonlySet<string>,
 }
 
 /** It may move or delete an image, which the redline shows, but adds none. It moves no block that it does not show. */
-export function plainPatch(patch: Change): Change {
+export function plainPatch(patch: StoredChange): StoredChange {
   const images = new Set(patch.from.filter(isImage).map(keyOf))
   const [from, to] = [plainNodes(patch.from, images), plainNodes(patch.to, images)]
   const [fromIds, toIds] = [new Set(from.flatMap(idsOf)), new Set(to.flatMap(idsOf))]
@@ -101,14 +101,14 @@ export function plainPatch(patch: Change): Change {
   return { ...patch, ...(places && { places }), move, from, to }
 }
 
-export function isPlainPatch(patch: Change): boolean {
+export function isPlainPatch(patch: StoredChange): boolean {
   const { from, to, move, places } = plainPatch(patch)
   const hasPlainNodes = sameList([...patch.from, ...patch.to], [...from, ...to], sameNode)
   return hasPlainNodes && sameValue([patch.move, patch.places], [move, places])
 }
 
 /** The block that a suggested wording changes, where its quote starts in it, and its neighbours. */
-export const WordingBase = Change.pick({
+export const WordingBase = StoredChange.pick({
   cell: true,
   after: true,
   before: true,

@@ -1,9 +1,9 @@
 /** Guards on a change's result that do not depend on the alignment: words stay in their section and month. */
 import { idsOf, type Node, sameList, sameNode } from '../node.ts'
-import { type Body, firstIds, hasId, isHeading, monthsOf, sectionsOf } from '../outline.ts'
+import { type Body, firstIds, hasId, isHeading, monthsAttribute, sectionIdsOf } from '../outline.ts'
 import { movesBlocks } from './changeKind.ts'
 import type { Guard } from './guard.ts'
-import { PHRASE, phrasesOf, plainText } from './phrases.ts'
+import { PHRASE, phrasesOf, normalizedLines } from './phrases.ts'
 import type { Trial } from './trial.ts'
 
 /** A test of the block that had a phrase and the block that has it. */
@@ -13,7 +13,7 @@ type Moves = (was: Node, now: Node) => boolean
 function holdersOf(nodes: Body): Map<string, Node | null> {
   const holders = new Map<string, Node | null>()
   for (const node of nodes)
-    for (const phrase of new Set(phrasesOf(plainText([node]), PHRASE)))
+    for (const phrase of new Set(phrasesOf(normalizedLines([node]), PHRASE)))
       holders.set(phrase, holders.has(phrase) ? null : node)
   return holders
 }
@@ -22,7 +22,7 @@ function holdersOf(nodes: Body): Map<string, Node | null> {
  * The phrases that can be followed from one version to the next, with their block in each. From `a: Buy ten chairs` to
  * `a: Buy | b: ten chairs`, that is "ten chairs" with `a` and `b`.
  */
-function follow(before: Body, after: Body): Map<string, [Node, Node]> {
+function phraseLocations(before: Body, after: Body): Map<string, [Node, Node]> {
   const holders = holdersOf(after)
   const paths = new Map<string, [Node, Node]>()
   for (const [phrase, was] of holdersOf(before)) {
@@ -34,8 +34,8 @@ function follow(before: Body, after: Body): Map<string, [Node, Node]> {
 
 /** Whether a phrase `hasMoved` from the found blocks to the merged ones, although the change does not ask for that. */
 function strays({ change, blocks, merged }: Trial, asksToMove: Moves, hasMoved: Moves): boolean {
-  const asked = follow(change.from, change.to)
-  const phrases = [...follow(blocks, merged)].map(([phrase, [was, now]]) => {
+  const asked = phraseLocations(change.from, change.to)
+  const phrases = [...phraseLocations(blocks, merged)].map(([phrase, [was, now]]) => {
     const path = asked.get(phrase)
     return { was, now, isAsked: path && asksToMove(...path) }
   })
@@ -54,10 +54,10 @@ function strays({ change, blocks, merged }: Trial, asksToMove: Moves, hasMoved: 
 /** On its own base a change gives what was wanted. */
 const isOnOwnBase = ({ change, blocks }: Trial): boolean => sameList(change.from, blocks, sameNode)
 
-const changesMonth: Moves = (was, now) => monthsOf(was) !== monthsOf(now)
+const changesMonth: Moves = (was, now) => monthsAttribute(was) !== monthsAttribute(now)
 const headingsIn = (nodes: Body): string[] => firstIds(nodes.filter(isHeading))
 const sectionsByBlock = (body: Body, blocks: Body): Map<Node, string | undefined> =>
-  new Map(blocks.map((node) => [node, sectionsOf(body, [node])[0]]))
+  new Map(blocks.map((node) => [node, sectionIdsOf(body, [node])[0]]))
 
 function straysFromSection(trial: Trial): boolean {
   const { kind, change, body, blocks, result, merged } = trial

@@ -1,10 +1,10 @@
 /** Whether the words that 恢复这处 brings back survive in another block, as after a paste or a deletion across two. */
 import { idsOf, type Node } from '../node.ts'
-import { kindOf } from './changeKind.ts'
+import { changeKindOf } from './changeKind.ts'
 import type { Guard } from './guard.ts'
-import { LONG_PHRASE, PHRASE, phrasesOf, plainText, spaced, wordsIn } from './phrases.ts'
+import { LONG_PHRASE, PHRASE, phrasesOf, normalizedLines, spaced, wordsInText } from './phrases.ts'
 import { type Body, hasId } from '../outline.ts'
-import type { Change } from '../storedChange.ts'
+import type { StoredChange } from '../storedChange.ts'
 import { isFigure, splitTokens } from '../tokens.ts'
 
 /** Unrelated paragraphs share less than this part of their words, and no phrase of this length. */
@@ -18,7 +18,7 @@ const ENDING = /(?: [\p{L}\d]\S+ |(?: [\p{L}\d] ){2})(?:(?: \p{P} )+(?= \n)| \n 
 /** The first two words of a block, or four Chinese characters. */
 const OPENING = /(?: \S{2,} |(?: \S ){1,2}){1,2}/u
 
-const foldedText = (nodes: Body): string => plainText(nodes).toLowerCase()
+const foldedText = (nodes: Body): string => normalizedLines(nodes).toLowerCase()
 const spacedText = (nodes: Body): string => spaced(foldedText(nodes))
 const count = (text: string, words: string): number => text.split(words).length - 1
 /** Without the bare numbers that count a list. */
@@ -28,8 +28,8 @@ const figuresIn = (text: string): string[] =>
     .map(spaced)
 
 function newWords(before: Body, after: Body): Set<string> {
-  const known = new Set(wordsIn(foldedText(before)))
-  return new Set(wordsIn(foldedText(after)).filter((word) => !known.has(word)))
+  const known = new Set(wordsInText(foldedText(before)))
+  return new Set(wordsInText(foldedText(after)).filter((word) => !known.has(word)))
 }
 
 function sharesMuch(lost: Set<string>, gained: Set<string>): boolean {
@@ -53,7 +53,7 @@ function sharesOnlyFormula(lost: Set<string>, gained: Set<string>, allGained: Se
 }
 
 /** The change's blocks, and those next to its place. */
-function blocksBeside({ from, after, places }: Change, current: Body): Body {
+function blocksBeside({ from, after, places }: StoredChange, current: Body): Body {
   const indexOf = (ids: readonly string[]): number => current.findIndex((node) => hasId(node, ids))
   const [first] = from
   const start = indexOf(first ? idsOf(first) : after.slice(0, 1))
@@ -77,7 +77,7 @@ type Restoring = {
   growth: (words: string) => number
 }
 
-function describeRestoring(changes: readonly Change[], earlier: Body, current: Body): Restoring {
+function describeRestoring(changes: readonly StoredChange[], earlier: Body, current: Body): Restoring {
   const originals = new Map(earlier.flatMap((node) => idsOf(node).map((id) => [id, node] as const)))
   const originalsOf = (node: Node): Body => [...new Set(idsOf(node).flatMap((id) => originals.get(id) ?? []))]
   const old = current.filter((node) => originalsOf(node).length > 0)
@@ -111,7 +111,7 @@ type Search = Restoring & {
   beside: string
 }
 
-function searchFor(change: Change, restoring: Restoring, current: Body): Search {
+function searchFor(change: StoredChange, restoring: Restoring, current: Body): Search {
   const { gains, allGained, old } = restoring
   const [restored, lost] = [foldedText(change.to), newWords(change.from, change.to)]
   const related = gains.filter(
@@ -120,7 +120,7 @@ function searchFor(change: Change, restoring: Restoring, current: Body): Search 
   const holders = related.filter(({ words }) => sharesMuch(lost, words)).map(({ node }) => node)
   const neighbours = blocksBeside(change, current)
   // While the block is still there, a new neighbour may have been split off it.
-  const isDeleted = kindOf(change) === 'insertion'
+  const isDeleted = changeKindOf(change) === 'insertion'
   return {
     ...restoring,
     restored,
@@ -183,7 +183,7 @@ export const SURVIVALS: readonly Guard<Search, { earlier: string; current: strin
       current: 'a: Sell cakes. | c: Paint roses.',
     },
     stops(search) {
-      const words = wordsIn(search.restored).filter((word) => /\p{L}/u.test(word))
+      const words = wordsInText(search.restored).filter((word) => /\p{L}/u.test(word))
       return survives(search, words, search.beside)
     },
   },
@@ -218,11 +218,11 @@ export const SURVIVALS: readonly Guard<Search, { earlier: string; current: strin
 
 /** The changes that would repeat words which the earlier text had once. */
 export function findRepeating(
-  changes: readonly Change[],
+  changes: readonly StoredChange[],
   earlier: Body,
   current: Body,
   guards = SURVIVALS,
-): Change[] {
+): StoredChange[] {
   const restoring = describeRestoring(changes, earlier, current)
   return changes.filter((change) => {
     const search = searchFor(change, restoring, current)

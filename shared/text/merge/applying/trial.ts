@@ -3,18 +3,18 @@ import { spliced } from '../arrays.ts'
 import { describe } from '../merging/conflict.ts'
 import { mergeTrees } from '../merging/merge.ts'
 import { addTo, at, idsOf, type Node } from '../node.ts'
-import { type Body, firstIds, hasId, isHeading, monthsOf } from '../outline.ts'
-import type { Change, Place } from '../storedChange.ts'
-import { type ChangeKind, kindOf, movesBlocks, rewritesBlocks } from './changeKind.ts'
-import { findBlocks, type Found } from './findBlocks.ts'
+import { type Body, firstIds, hasId, isHeading, monthsAttribute } from '../outline.ts'
+import type { StoredChange, ChangePlace } from '../storedChange.ts'
+import { type StoredChangeKind, changeKindOf, movesBlocks, rewritesBlocks } from './changeKind.ts'
+import { findBlocks, type FoundBlocks } from './findBlocks.ts'
 import { followMonth } from './months.ts'
 import { findPlace, placeBehind } from './place.ts'
 
 /** A change, the current text, and the change's blocks in it. */
-export type Situation = Found & { change: Change; kind: ChangeKind; body: Body }
+export type Situation = FoundBlocks & { change: StoredChange; kind: StoredChangeKind; body: Body }
 
 /** `run` was put among `others`, which gave `result`. It is empty if the blocks to be moved are gone. */
-export type Placement = { place: Place; run: Body; others: Body; result: Body }
+export type TrialPlacement = { place: ChangePlace; run: Body; others: Body; result: Body }
 
 export type Trial = Situation & {
   /** The wanted blocks, in the months that their places have by now. */
@@ -22,14 +22,14 @@ export type Trial = Situation & {
   /** The found blocks with the change. Where the two clash, the change has won. */
   merged: Body
   hasClash: boolean
-  places: readonly Place[]
-  placements: Placement[]
+  places: readonly ChangePlace[]
+  placements: TrialPlacement[]
   /** The whole text with the change. */
   result: Body
 }
 
 /** A change without `places`, such as a conflict's patch, names only the blocks above it. */
-function placesOf({ change, kind, body, blocks }: Situation): readonly Place[] {
+function placesOf({ change, kind, body, blocks }: Situation): readonly ChangePlace[] {
   if (change.places !== undefined) return change.places
   const isAbsent = blocks.length === 0 && (kind === 'insertion' || rewritesBlocks(kind))
   if (!isAbsent && !movesBlocks(kind)) return []
@@ -68,7 +68,7 @@ function replaceBlocks(body: Body, blocks: Body, merged: Body): Node[] {
 }
 
 /** What a place receives: its blocks with what was split off them, or all that moved sections hold by now. */
-function runOf(place: Place, merged: Body, body: Body, { change, kind }: Situation): Body {
+function runOf(place: ChangePlace, merged: Body, body: Body, { change, kind }: Situation): Body {
   if (kind === 'position') return body.filter((node) => hasId(node, place.blocks))
   const named = [...change.from, ...change.to].flatMap(idsOf)
   const movesSection = place.isSection === true && change.move.includes(at(place.blocks, 0))
@@ -81,9 +81,9 @@ function runOf(place: Place, merged: Body, body: Body, { change, kind }: Situati
 }
 
 /** Whether a colleague has added the same blocks at that spot. */
-function isThere(body: Body, position: number, run: Body, { above }: Place): boolean {
+function isThere(body: Body, position: number, run: Body, { above }: ChangePlace): boolean {
   const others = body.slice(Math.max(0, position - run.length), position)
-  const isSame = describe(others) === describe(run) && monthsOf(others[0]) === monthsOf(run[0])
+  const isSame = describe(others) === describe(run) && monthsAttribute(others[0]) === monthsAttribute(run[0])
   return isSame && !others.some((node) => hasId(node, above))
 }
 
@@ -91,11 +91,11 @@ function isThere(body: Body, position: number, run: Body, { above }: Place): boo
 function placeMerged(
   situation: Situation,
   merged: Body,
-  places: readonly Place[],
+  places: readonly ChangePlace[],
 ): Pick<Trial, 'placements' | 'result'> {
   const { kind, body, blocks } = situation
   let result: Body = replaceBlocks(body, blocks, merged)
-  const placements: Placement[] = []
+  const placements: TrialPlacement[] = []
   const wasInsertedBefore = kind === 'insertion' && blocks.length > 0
   for (const place of wasInsertedBefore ? [] : places) {
     const run = runOf(place, merged, result, situation)
@@ -121,8 +121,8 @@ function placeMerged(
  *     blocks  Buy six chairs.
  *     result  Hall | Deliver them. | Garden | Buy six chairs.
  */
-export function tryChange(body: Body, change: Change): Trial {
-  const situation = { ...findBlocks(body, change), change, kind: kindOf(change), body }
+export function tryChange(body: Body, change: StoredChange): Trial {
+  const situation = { ...findBlocks(body, change), change, kind: changeKindOf(change), body }
   const places = placesOf(situation)
   const to = change.to.map((node) => followMonth(node, places, change.from, body))
   const { merged, hasClash } = mergeFound(situation, to)

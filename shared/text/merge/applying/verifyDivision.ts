@@ -2,13 +2,13 @@
 import { paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { spliced } from '../arrays.ts'
 import { bodyAfter } from './change.ts'
-import { linesOf } from '../merging/listNumbers.ts'
-import { kindOf, movesBlocks } from './changeKind.ts'
-import type { Comparison, Version } from './comparison.ts'
+import { listLinesOfBody } from '../merging/listNumbers.ts'
+import { changeKindOf, movesBlocks } from './changeKind.ts'
+import type { BodyComparison, ChangedGroup } from './comparison.ts'
 import { createChange } from './divideEdits.ts'
-import { type Body, isHeading, monthsOf } from '../outline.ts'
+import { type Body, isHeading, monthsAttribute } from '../outline.ts'
 import { type Node, sameList, textOf } from '../node.ts'
-import type { Change } from '../storedChange.ts'
+import type { StoredChange } from '../storedChange.ts'
 
 const withoutNumber = (text: string): string => text.slice(paragraphNumber(text)?.text.length ?? 0)
 
@@ -21,19 +21,20 @@ function readsAlike(a: Body, b: Body, read = asWritten): boolean {
   return sameList(
     filled(a),
     filled(b),
-    (x, y) => x.type === y.type && monthsOf(x) === monthsOf(y) && read(textOf(x)) === read(textOf(y)),
+    (x, y) =>
+      x.type === y.type && monthsAttribute(x) === monthsAttribute(y) && read(textOf(x)) === read(textOf(y)),
   )
 }
 
 /** Each pair of changes meets in both orders, and each move meets all the other changes. */
-function addsUp(changes: readonly Change[], base: Body, wanted: Body): boolean {
+function addsUp(changes: readonly StoredChange[], base: Body, wanted: Body): boolean {
   // Only a number that is typed in the text is compared, and counting the lists again is half of the work.
   const isCounted = [base, wanted].some((body) =>
-    linesOf(body).some(({ source, marker }) => source === 'text' && marker !== ''),
+    listLinesOfBody(body).some(({ source, marker }) => source === 'text' && marker !== ''),
   )
   const all = isCounted ? changes : changes.map((change) => ({ ...change, keepsNumbers: true }))
   const { moves, others = [] } = Object.groupBy(all, (change) =>
-    movesBlocks(kindOf(change)) ? 'moves' : 'others',
+    movesBlocks(changeKindOf(change)) ? 'moves' : 'others',
   )
   const first = bodyAfter(all, base)
   // Applying counts a typed list again, which its author may not have done.
@@ -50,8 +51,8 @@ function addsUp(changes: readonly Change[], base: Body, wanted: Body): boolean {
 /** Cuts both texts above each of these wanted blocks, unless a move, split or join crosses it. */
 function cutAbove(
   bounds: Body,
-  { base, wanted, original, groups }: Comparison,
-): (Version & { start: number })[] {
+  { base, wanted, original, groups }: BodyComparison,
+): (ChangedGroup & { start: number })[] {
   const positions = new Map<Node | undefined, number>(
     [base, wanted].flatMap((body) => body.map((node, index) => [node, index] as const)),
   )
@@ -76,10 +77,10 @@ function cutAbove(
  * change reaches from one of those to the next, or else over a section, or else over the whole text.
  */
 export function verifyDivision(
-  texts: Comparison,
+  texts: BodyComparison,
   settled: Body,
-  divide: (groups: readonly Version[]) => Change[],
-): Change[] {
+  divide: (groups: readonly ChangedGroup[]) => StoredChange[],
+): StoredChange[] {
   const { base, wanted, groups } = texts
   let changes = divide(groups)
   for (const bounds of [settled, settled.filter(isHeading), []]) {

@@ -7,7 +7,7 @@ import { passagesOfDoc } from '../../passages.ts'
 import { type Leaf, leavesOf } from './leaves.ts'
 import { at, type Node, ownText } from '../node.ts'
 import { firstIds } from '../outline.ts'
-import { NEIGHBOURS } from '../describePlace.ts'
+import { REMEMBERED_NEIGHBOURS } from '../describePlace.ts'
 import { plainNodes, type WordingBase } from './plainPatch.ts'
 import { readTree } from '../tree.ts'
 
@@ -17,13 +17,13 @@ export type Based = { anchor: Anchor; base: WordingBase }
 /** `offset` is where the anchor's quote starts in the leaf. */
 export function withBase(anchor: Anchor, { node, cell, siblings }: Leaf, offset: number): Based {
   const index = siblings.indexOf(node)
-  const above = siblings.slice(Math.max(0, index - NEIGHBOURS), index).reverse()
+  const above = siblings.slice(Math.max(0, index - REMEMBERED_NEIGHBOURS), index).reverse()
   const base = {
     block: at(plainNodes([node]), 0),
     offset,
     cell,
     after: firstIds(above),
-    before: firstIds(siblings.slice(index + 1, index + 1 + NEIGHBOURS)),
+    before: firstIds(siblings.slice(index + 1, index + 1 + REMEMBERED_NEIGHBOURS)),
     ...(above[0]?.runs[0] && { preceding: ownText(above[0]) }),
   }
   return { anchor: { ...anchor, above: base.after[0] ?? anchor.block }, base }

@@ -4,7 +4,16 @@
  */
 import { diffArrays } from 'diff'
 import { addTo, at, sameList } from '../node.ts'
-import { baseLineOf, isBreak, isHan, type Line, sameText, type Token, tokensOf, weightOf } from '../tokens.ts'
+import {
+  baseLineOf,
+  isBreak,
+  isHan,
+  type TokenLine,
+  sameText,
+  type Token,
+  tokensOf,
+  tokenWeight,
+} from '../tokens.ts'
 import { checkTransfers, hasUnmatched, matchRemnants, pairByText, setOrigins } from './transfers.ts'
 
 /** Runs of less weight are matched only between neighbours that match. */
@@ -17,7 +26,7 @@ type Match = { base: number; side: number; length: number }
 
 function gramAt(tokens: Token[], index: number): string {
   const gram = tokens.slice(index, index + MIN_RUN)
-  if (weightOf(gram.slice(0, -1)) >= MIN_RUN) gram.pop()
+  if (tokenWeight(gram.slice(0, -1)) >= MIN_RUN) gram.pop()
   return gram.map(({ text }) => text).join('\0')
 }
 
@@ -27,7 +36,7 @@ class Aligner {
   private readonly indexOf = new Map<Token | null | undefined, number>()
   private readonly taken: Set<Token | null>
 
-  constructor(base: readonly Line[], side: readonly Line[]) {
+  constructor(base: readonly TokenLine[], side: readonly TokenLine[]) {
     this.base = tokensOf(base)
     this.side = tokensOf(side)
     for (const [index, token] of this.base.entries()) this.indexOf.set(token, index)
@@ -49,7 +58,7 @@ class Aligner {
     )
   }
 
-  matchItems(line: Line): void {
+  matchItems(line: TokenLine): void {
     const original = baseLineOf(line)?.tokens
     if (original === undefined) return
     if (sameList(original, line.tokens, sameText)) {
@@ -67,7 +76,7 @@ class Aligner {
       )
         length++
       // The binding keeps any common suffix, so a short run may come from another block's text.
-      if (weightOf(line.tokens.slice(from, from + length)) >= MIN_RUN)
+      if (tokenWeight(line.tokens.slice(from, from + length)) >= MIN_RUN)
         for (let step = 0; step < length; step++)
           this.link(at(original, start + step), at(line.tokens, from + step))
       from += Math.max(1, length)
@@ -118,7 +127,7 @@ class Aligner {
     for (const { base, side, length } of runs) {
       for (let from = 0, to = 0; to <= length; to++) {
         if (to < length && this.canLink(this.base[base + to], this.side[side + to])) continue
-        if (weightOf(this.side.slice(side + from, side + to)) >= MIN_RUN)
+        if (tokenWeight(this.side.slice(side + from, side + to)) >= MIN_RUN)
           for (let step = from; step < to; step++)
             this.link(at(this.base, base + step), at(this.side, side + step))
         from = to + 1
@@ -127,7 +136,7 @@ class Aligner {
   }
 
   /** Frees the tokens whose match was a coincidence, so that they can match elsewhere. */
-  dropCoincidences(base: readonly Line[], side: readonly Line[]): void {
+  dropCoincidences(base: readonly TokenLine[], side: readonly TokenLine[]): void {
     for (const token of checkTransfers(base, side)) {
       this.taken.delete(token.base)
       token.base = null
@@ -175,7 +184,7 @@ class Aligner {
 }
 
 /** Sets `base` on the side's text tokens. The breaks of paired blocks must be linked already. */
-export function alignTokens(base: readonly Line[], side: readonly Line[]): void {
+export function alignTokens(base: readonly TokenLine[], side: readonly TokenLine[]): void {
   const aligner = new Aligner(base, side)
   for (const line of side) aligner.matchItems(line)
   if (!side.some(hasUnmatched)) return setOrigins(side)

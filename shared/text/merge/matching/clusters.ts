@@ -1,26 +1,26 @@
 import { alignTokens } from './align.ts'
 import { at, mapVersions, type Node, opposite, sameNode, type Side, SIDES, type Versions } from '../node.ts'
 import { pairBlocks } from '../pair.ts'
-import { baseLineOf, createLine, type Line, tokenize } from '../tokens.ts'
+import { baseLineOf, createLine, type TokenLine, tokenize } from '../tokens.ts'
 import { hasUnmatched } from './transfers.ts'
 import { matchEdgeWords, matchMovedWords, matchRetyped, matchRewrites } from './weakMatches.ts'
 
 /** Blocks that exchanged text, in base order; usually just one block. A new block is a cluster without base. */
-export type Cluster = Versions<Line[]>
+export type Cluster = Versions<TokenLine[]>
 
 /** A block of the result. */
-export type Merged = { key: string; node: Node }
+export type MergedBlock = { key: string; node: Node }
 
-export const nodesOf = (lines: readonly Merged[]): Node[] => lines.map(({ node }) => node)
+export const nodesOf = (lines: readonly MergedBlock[]): Node[] => lines.map(({ node }) => node)
 
-export const isNew = (line: Line): boolean => line.origin === undefined
+export const isNewLine = (line: TokenLine): boolean => line.origin === undefined
 
 export const isUnchanged = (cluster: Cluster, side: Side): boolean =>
   cluster[side].length === cluster.base.length &&
   cluster[side].every(({ node }, index) => sameNode(node, at(cluster.base, index).node))
 
 /** The three versions as lines, with both sides aligned to the base. */
-export function alignVersions(nodes: Versions<readonly Node[]>): Versions<Line[]> {
+export function alignVersions(nodes: Versions<readonly Node[]>): Versions<TokenLine[]> {
   let keys = 0
   const lines = mapVersions(nodes, (list) =>
     list.map((node, index) => createLine(node, String(keys++), index)),
@@ -48,7 +48,7 @@ export function alignVersions(nodes: Versions<readonly Node[]>): Versions<Line[]
   return lines
 }
 
-function compareInBase({ origin: x }: Line, { origin: y }: Line): number {
+function compareInBase({ origin: x }: TokenLine, { origin: y }: TokenLine): number {
   if (x === undefined || y === undefined) return 0
   return x.line.index - y.line.index || x.line.tokens.indexOf(x) - y.line.tokens.indexOf(y)
 }
@@ -70,8 +70,8 @@ export class DisjointSets<T> {
 }
 
 /** The lines of each of `groups` end up in one cluster. */
-export function findClusters(lines: Versions<Line[]>, groups: readonly Line[][] = []): Cluster[] {
-  const sets = new DisjointSets<Line>()
+export function findClusters(lines: Versions<TokenLine[]>, groups: readonly TokenLine[][] = []): Cluster[] {
+  const sets = new DisjointSets<TokenLine>()
   for (const group of groups) for (const line of group) sets.union(line, at(group, 0))
   for (const line of [...lines.ours, ...lines.theirs])
     for (const source of new Set([
@@ -80,7 +80,7 @@ export function findClusters(lines: Versions<Line[]>, groups: readonly Line[][] 
       ...line.tokens.map(({ base }) => base?.line),
     ]))
       if (source) sets.union(line, source)
-  const clusters = new Map<Line, Cluster>()
+  const clusters = new Map<TokenLine, Cluster>()
   for (const version of ['base', ...SIDES] as const) {
     for (const line of lines[version]) {
       const cluster = clusters.get(sets.find(line)) ?? { base: [], ours: [], theirs: [] }

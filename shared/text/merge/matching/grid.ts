@@ -10,18 +10,18 @@ export const AXES = ['row', 'column'] as const
 export type Axis = (typeof AXES)[number]
 
 /** A row or column, with the cells that cover it. */
-export type Track = { key: string; cells: Cell[] }
+export type Track = { key: string; cells: TrackedCell[] }
 /** `node` has no span attributes: the tracks say what it covers. */
-export type Cell = { node: Node } & Record<Axis, Track[]>
-export type Grid = { cells: Cell[] } & Record<Axis, Track[]>
+export type TrackedCell = { node: Node } & Record<Axis, Track[]>
+export type TrackGrid = { cells: TrackedCell[] } & Record<Axis, Track[]>
 
 export const keysOf = (tracks: readonly Track[]): string[] => tracks.map(({ key }) => key)
-export const isBlank = ({ node }: Cell): boolean => textOf(node).trim() === ''
+export const isBlankCell = ({ node }: TrackedCell): boolean => textOf(node).trim() === ''
 
 const span = (value: unknown): number =>
   typeof value === 'number' && value > 1 ? Math.min(Math.floor(value), 1000) : 1
 
-export function readGrid(table: Node, prefix: string): Grid {
+export function trackGridOf(table: Node, prefix: string): TrackGrid {
   const tracks = (length: number): Track[] =>
     Array.from({ length }, (_, index) => ({ key: `${prefix}${index}`, cells: [] }))
   const placed = placeCells(
@@ -45,7 +45,7 @@ export function readGrid(table: Node, prefix: string): Grid {
 }
 
 /** Gives a side's rows and columns the keys of those in the base with the same cells. */
-export function matchTracks(base: Grid, side: Grid): void {
+export function matchTracks(base: TrackGrid, side: TrackGrid): void {
   for (const axis of AXES) {
     const pairs = pairBy(base[axis], side[axis], [
       ({ cells }) => cells.flatMap((cell) => (cell[axis].length === 1 ? idsOf(cell.node) : [])),
@@ -53,7 +53,7 @@ export function matchTracks(base: Grid, side: Grid): void {
         cells
           .flatMap((cell) => (cell[axis].length > 1 ? idsOf(cell.node) : []))
           .filter(() => cells.every((cell) => cell[axis].length > 1)),
-      ({ cells }) => (cells.every(isBlank) ? [] : [cells.map(({ node }) => textOf(node)).join('\t')]),
+      ({ cells }) => (cells.every(isBlankCell) ? [] : [cells.map(({ node }) => textOf(node)).join('\t')]),
       ({ cells }) =>
         cells.flatMap(({ node }) => (node.attrs['id'] === undefined ? (node.source?.element ?? []) : [])),
     ])
@@ -63,17 +63,17 @@ export function matchTracks(base: Grid, side: Grid): void {
 }
 
 /** Unifies what both sides added: rows with the same text, columns with the same heading. */
-export function matchAdditions(base: Grid, ours: Grid, theirs: Grid): void {
+export function matchAdditions(base: TrackGrid, ours: TrackGrid, theirs: TrackGrid): void {
   for (const axis of ['column', 'row'] as const) {
     const old = new Set(keysOf(base[axis]))
-    const additions = (grid: Grid): { track: Track; signature: string }[] => {
+    const additions = (grid: TrackGrid): { track: Track; signature: string }[] => {
       let anchor = ''
       return grid[axis].flatMap((track) => {
         if (old.has(track.key)) {
           anchor = track.key
           return []
         }
-        const written = track.cells.filter((cell) => !isBlank(cell))
+        const written = track.cells.filter((cell) => !isBlankCell(cell))
         const hasHeading = axis === 'column' && written.length > 0 && written[0] === track.cells[0]
         const texts = written.map((cell) => [
           cell[axis === 'row' ? 'column' : 'row'][0]?.key,
@@ -93,10 +93,13 @@ const present = (list: readonly (Node | 'covered' | null | undefined)[]): Node[]
   list.flatMap((slot) => (slot && slot !== 'covered' ? slot : []))
 
 /** The table rows for these keys, with holes filled by empty cells; null if cells with text overlap. */
-export function buildRows(keys: Record<Axis, readonly string[]>, cells: readonly Cell[]): Node[] | null {
+export function buildGridRows(
+  keys: Record<Axis, readonly string[]>,
+  cells: readonly TrackedCell[],
+): Node[] | null {
   const slots = keys.row.map(() => keys.column.map((): Node | 'covered' | null => null))
-  const priority = (cell: Cell): number =>
-    cell.row.length * cell.column.length > 1 ? 0 : isBlank(cell) ? 2 : 1
+  const priority = (cell: TrackedCell): number =>
+    cell.row.length * cell.column.length > 1 ? 0 : isBlankCell(cell) ? 2 : 1
   for (const cell of [...cells].sort((a, b) => priority(a) - priority(b))) {
     const covered = (axis: Axis): number[] =>
       cell[axis].map(({ key }) => keys[axis].indexOf(key)).filter((index) => index >= 0)
@@ -105,7 +108,7 @@ export function buildRows(keys: Record<Axis, readonly string[]>, cells: readonly
     const [left, right] = [minOf(columns), maxOf(columns) + 1]
     const area = slots.slice(minOf(rows), maxOf(rows) + 1)
     if (area.some((row) => row.slice(left, right).some((slot) => slot !== null))) {
-      if (isBlank(cell)) continue
+      if (isBlankCell(cell)) continue
       return null
     }
     for (const row of area) row.fill('covered', left, right)

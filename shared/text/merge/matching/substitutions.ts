@@ -9,7 +9,7 @@ const MAX_EDIT_LENGTH = 400
 const MAX_CONTEXT = 4
 
 /** A change to a base block. `sideOffset` is where the new text is in `side`. */
-export type Change = {
+export type TextSubstitution = {
   base: Node
   side: Node
   offset: number
@@ -24,10 +24,10 @@ export type Substitution = {
   removed: string
   inserted: string
   after: string
-  changes: Change[]
+  changes: TextSubstitution[]
 }
 
-export const isYear = (text: string): boolean => /^(?:19|20)\d\d$/u.test(text)
+export const isYearNumber = (text: string): boolean => /^(?:19|20)\d\d$/u.test(text)
 export const isPunctuation = (text: string): boolean => /^\p{P}+$/u.test(text)
 
 const unitsOf = (text: string): string[] => text.match(/\d+|[A-Za-z]+|[^]/gu) ?? []
@@ -44,11 +44,11 @@ function splitByClass(removed: readonly string[], inserted: readonly string[]): 
   ])
 }
 
-function changesBetween(base: Node, side: Node): Change[] {
+function changesBetween(base: Node, side: Node): TextSubstitution[] {
   const [before, after] = [ownText(base), ownText(side)]
   if (before === after) return []
   const parts = diffArrays(unitsOf(before), unitsOf(after), { maxEditLength: MAX_EDIT_LENGTH }) ?? []
-  const changes: Change[] = []
+  const changes: TextSubstitution[] = []
   let [offset, sideOffset] = [0, 0]
   for (const [index, part] of parts.entries()) {
     const [previous, next] = [parts[index - 1], parts[index + 1]]
@@ -67,7 +67,7 @@ function changesBetween(base: Node, side: Node): Change[] {
 }
 
 /** The Chinese characters that all the changes have next to them. */
-function commonContext(changes: readonly Change[], step: -1 | 1): string[] {
+function commonContext(changes: readonly TextSubstitution[], step: -1 | 1): string[] {
   const context: string[] = []
   while (context.length < MAX_CONTEXT) {
     const [text = '', ...others] = new Set(
@@ -84,7 +84,12 @@ function commonContext(changes: readonly Change[], step: -1 | 1): string[] {
 }
 
 /** The shortest word that explains equal changes: most of its occurrences in the plan were changed. */
-function explain(changes: Change[], removed: string, inserted: string, plan: string): Substitution | null {
+function explain(
+  changes: TextSubstitution[],
+  removed: string,
+  inserted: string,
+  plan: string,
+): Substitution | null {
   const found = { before: '', removed, inserted, after: '', changes }
   if (isPunctuation(removed) && isPunctuation(inserted)) return /^[!-~]+$/u.test(removed) ? found : null
   // A number, a stop or a clause that is added belongs to its place, where the other side may have added its own.
@@ -97,14 +102,16 @@ function explain(changes: Change[], removed: string, inserted: string, plan: str
     if (word.length < 2 || plan.split(word).length - 1 >= 2 * changes.length) continue
     // A quantity and the words around it must agree, so changes to both stay a conflict.
     const isQuantity = [word, before + inserted + after].some(hasFigure)
-    return isQuantity && !(isYear(removed) && isYear(inserted)) ? null : { ...found, before, after }
+    return isQuantity && !(isYearNumber(removed) && isYearNumber(inserted))
+      ? null
+      : { ...found, before, after }
   }
   return null
 }
 
 /** Both lists are text blocks in document order, those in cells included. */
 export function findSubstitutions(base: readonly Node[], side: readonly Node[]): Substitution[] {
-  const groups = new Map<string, Change[]>()
+  const groups = new Map<string, TextSubstitution[]>()
   const pairs = pairBlocks(base, side)
   for (const [index, node] of side.entries()) {
     const original = base[pairs[index] ?? -1]

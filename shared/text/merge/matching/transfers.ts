@@ -4,7 +4,7 @@
  */
 import { addTo, at } from '../node.ts'
 import { isHeading } from '../outline.ts'
-import { baseLineOf, isBoundary, type Line, type Token, weightOf } from '../tokens.ts'
+import { baseLineOf, isBoundary, type TokenLine, type Token, tokenWeight } from '../tokens.ts'
 import { areValues, isValue } from './values.ts'
 
 type Evidence = {
@@ -32,7 +32,7 @@ function classify({
   replaced,
 }: Evidence): 'certain' | 'doubtful' | 'coincidence' {
   if (quoted || onlyValues) return 'coincidence'
-  const length = weightOf(tokens)
+  const length = tokenWeight(tokens)
   const [fewer, more] = [Math.min(lost, added), Math.max(lost, added)]
   if (tokens.every(isBoundary)) return adjacent && fewer === 0 ? 'certain' : 'coincidence'
   if (more === 0 || (adjacent && length >= fewer)) return 'certain'
@@ -44,19 +44,20 @@ function classify({
   return length >= 8 || 2 * length >= more || length >= 2 * fewer ? 'doubtful' : 'coincidence'
 }
 
-export function survivorsOf(side: readonly Line[]): Set<Token | null> {
+export function survivorsOf(side: readonly TokenLine[]): Set<Token | null> {
   const survivors = new Set<Token | null>()
   for (const { tokens } of side) for (const { base } of tokens) survivors.add(base)
   return survivors
 }
 
 /** Whether a line has a token that matches none of the base. Most have not, and then nothing more can match. */
-export const hasUnmatched = ({ tokens }: Line): boolean => tokens.some(({ base }) => base === null)
+export const hasUnmatched = ({ tokens }: TokenLine): boolean => tokens.some(({ base }) => base === null)
 
-const hasTransfer = (line: Line): boolean =>
+const hasTransfer = (line: TokenLine): boolean =>
   line.tokens.some(({ base }) => base !== null && base.line !== baseLineOf(line))
 
-const firstMatch = (line: Line): Token | undefined => line.tokens.slice(1).find(({ base }) => base !== null)
+const firstMatch = (line: TokenLine): Token | undefined =>
+  line.tokens.slice(1).find(({ base }) => base !== null)
 
 export const SHORT_BLOCK = 8
 
@@ -64,7 +65,7 @@ export const SHORT_BLOCK = 8
  * A block that was joined to another and then edited can leave too little for a match. If one of its words is in
  * new text at the end of the block above (of any block, for a short one), that word is matched as doubtful.
  */
-export function matchRemnants(base: readonly Line[], side: readonly Line[]): void {
+export function matchRemnants(base: readonly TokenLine[], side: readonly TokenLine[]): void {
   const survivors = survivorsOf(side)
   const endings = side.flatMap(({ tokens }) => {
     const last = tokens.findLastIndex(
@@ -74,7 +75,7 @@ export function matchRemnants(base: readonly Line[], side: readonly Line[]): voi
       ? []
       : { above: tokens[last]?.base?.line, tokens: tokens.slice(last + 1) }
   })
-  let above: Line | undefined
+  let above: TokenLine | undefined
   for (const line of base) {
     if (line.tokens.some((token) => survivors.has(token))) above = line
     else
@@ -105,17 +106,17 @@ function linkWord(source: readonly Token[], target: readonly Token[]): boolean {
 }
 
 /** Whether there is new text at the break between two lines, which could come from either of their sources. */
-const isResplit = (above: Line, line: Line, source: Line): boolean =>
+const isResplit = (above: TokenLine, line: TokenLine, source: TokenLine): boolean =>
   above.tokens.length > 1 &&
   'id' in source.node.attrs &&
   above.tokens.findLast(({ base }) => base !== null)?.base?.line.index === source.index - 1 &&
   (above.tokens.at(-1)?.base === null || line.tokens[1]?.base === null)
 
 /** A block is the one whose text it starts with, even if Enter or a paste gave it another id. */
-export function pairByText(side: readonly Line[]): void {
+export function pairByText(side: readonly TokenLine[]): void {
   if (side.every(baseLineOf)) return
   const owners = new Map(side.map((line) => [baseLineOf(line), line]))
-  const heads = new Map<Line, number>()
+  const heads = new Map<TokenLine, number>()
   for (const { base } of side.flatMap(({ tokens }) => tokens.slice(1)))
     if (base !== null && heads.get(base.line) !== 1)
       heads.set(base.line, Math.min(heads.get(base.line) ?? Infinity, base.line.tokens.indexOf(base)))
@@ -140,7 +141,7 @@ export function pairByText(side: readonly Line[]): void {
 }
 
 /** A new block right behind one that lost its ending is that ending, split off and rewritten. A heading behind other text is not. */
-export function setOrigins(side: readonly Line[]): void {
+export function setOrigins(side: readonly TokenLine[]): void {
   const survivors = survivorsOf(side)
   let lostEnding: Token | undefined
   for (const line of side) {
@@ -154,7 +155,7 @@ export function setOrigins(side: readonly Line[]): void {
 }
 
 /** The tokens that a side typed other words over, in a block that is still there. */
-export function replacedBy(side: readonly Line[]): Set<Token | null> {
+export function overtypedTokens(side: readonly TokenLine[]): Set<Token | null> {
   const replaced = new Set<Token | null>()
   for (const line of side) {
     const source = baseLineOf(line)
@@ -191,16 +192,16 @@ function repeatsContext(tokens: readonly Token[], survivors: ReadonlySet<Token |
 }
 
 /** Marks doubtful matches, and returns the tokens whose match is a coincidence. */
-export function checkTransfers(base: readonly Line[], side: readonly Line[]): Token[] {
+export function checkTransfers(base: readonly TokenLine[], side: readonly TokenLine[]): Token[] {
   if (!side.some(hasTransfer)) return []
   const coincidences: Token[] = []
   const survivors = survivorsOf(side)
-  const previousSurvivor = ({ index }: Line): Line | undefined =>
+  const previousSurvivor = ({ index }: TokenLine): TokenLine | undefined =>
     base.slice(0, index).findLast(({ tokens }) => tokens.some((token) => survivors.has(token)))
-  const replaced = replacedBy(side)
-  let previous = new Map<Line | undefined, Token[]>()
+  const replaced = overtypedTokens(side)
+  let previous = new Map<TokenLine | undefined, Token[]>()
   for (const line of side) {
-    const sources = new Map<Line | undefined, Token[]>()
+    const sources = new Map<TokenLine | undefined, Token[]>()
     for (const token of line.tokens) if (token.base !== null) addTo(sources, token.base.line, token)
     const added = line.tokens.slice(1).filter((token) => token.base === null).length
     const isNew = baseLineOf(line) === undefined

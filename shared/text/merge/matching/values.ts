@@ -1,9 +1,9 @@
 /** Owners and sums recur throughout a plan, so one that turns up in another block is no sign that text moved there. */
 import { tailsIn } from '#shared/plan/fields/fields.ts'
 import { at, ownText } from '../node.ts'
-import { baseLineOf, isBoundary, isFigure, type Line, type Token } from '../tokens.ts'
+import { baseLineOf, isBoundary, isFigure, type TokenLine, type Token } from '../tokens.ts'
 
-function labelledTokens({ node, tokens }: Line): Token[] {
+function labelledTokens({ node, tokens }: TokenLine): Token[] {
   const tails = tokens.length > 1 ? tailsIn(ownText(node)) : []
   let offset = 0
   return tokens.filter(({ text }) => {
@@ -18,7 +18,7 @@ function isOneFigure(tokens: readonly Token[]): boolean {
 }
 
 /** The figures that stand where their block had another one. */
-function changedFigures(line: Line): Token[] {
+function changedFigures(line: TokenLine): Token[] {
   const source = baseLineOf(line)
   if (source === undefined) return []
   const figures: Token[] = []
@@ -37,12 +37,12 @@ function changedFigures(line: Line): Token[] {
 }
 
 /** The tokens of a side's line that are values: its labelled fields, and each figure that was typed over another. */
-export const valuesIn = (line: Line): Set<Token> =>
+export const valueTokens = (line: TokenLine): Set<Token> =>
   new Set([...labelledTokens(line), ...changedFigures(line)])
 
 /** Whether a word, which lies in one line, is a value there. */
 export function isValue(word: readonly Token[]): boolean {
-  const values = valuesIn(at(word, 0).line)
+  const values = valueTokens(at(word, 0).line)
   return word.every((token) => values.has(token))
 }
 
@@ -51,7 +51,7 @@ const MAX_SHARED_ENDING = 2
 
 /** Whether matched tokens of one line are only values. If the two blocks' other words differ, a short ending is ignored. */
 export function areValues(tokens: readonly Token[], differ: boolean): boolean {
-  const values = valuesIn(at(tokens, 0).line)
+  const values = valueTokens(at(tokens, 0).line)
   const words = tokens.filter((token) => !isBoundary(token))
   const others = words.filter((token) => !values.has(token)).length
   return others < words.length && others <= (differ ? MAX_SHARED_ENDING : 0)

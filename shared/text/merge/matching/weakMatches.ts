@@ -1,18 +1,26 @@
 /** Matches too weak to merge by. They are made only where the other side edited the text, to raise a conflict. */
 import { isReshaped } from '../attributes.ts'
 import { at } from '../node.ts'
-import { baseLineOf, isBoundary, isBreak, type Line, type Token, tokensOf, weightOf } from '../tokens.ts'
-import { hasUnmatched, replacedBy, SHORT_BLOCK, survivorsOf } from './transfers.ts'
+import {
+  baseLineOf,
+  isBoundary,
+  isBreak,
+  type TokenLine,
+  type Token,
+  tokensOf,
+  tokenWeight,
+} from '../tokens.ts'
+import { hasUnmatched, overtypedTokens, SHORT_BLOCK, survivorsOf } from './transfers.ts'
 import { isValue } from './values.ts'
 
 const isPunctuation = (token: Token): boolean => isBoundary(token) && !isBreak(token)
 
-const isEdited = (line: Line): boolean =>
+const isEdited = (line: TokenLine): boolean =>
   hasUnmatched(line) || isReshaped((baseLineOf(line) ?? line).node, line.node)
 
 /** Whether a side edited a line of the base. Few lines are asked about. */
-function editsOf(side: readonly Line[]): (line: Line) => boolean {
-  let lines: Map<Line | undefined, Line[]> | undefined
+function editsOf(side: readonly TokenLine[]): (line: TokenLine) => boolean {
+  let lines: Map<TokenLine | undefined, TokenLine[]> | undefined
   return (line) => (lines ??= Map.groupBy(side, baseLineOf)).get(line)?.some(isEdited) ?? false
 }
 
@@ -20,7 +28,11 @@ function editsOf(side: readonly Line[]): (line: Line) => boolean {
  * A new block exactly in place of a deleted one may be its rewrite. If the other side edited the deleted one, the
  * two are matched as doubtful, so that the conflict is between them and the text does not have both.
  */
-export function matchRewrites(base: readonly Line[], side: readonly Line[], other: readonly Line[]): void {
+export function matchRewrites(
+  base: readonly TokenLine[],
+  side: readonly TokenLine[],
+  other: readonly TokenLine[],
+): void {
   const survivors = survivorsOf(side)
   const isEditedByOther = editsOf(other)
   const places = [-1, ...side.map((line) => baseLineOf(line)?.index ?? NaN), base.length]
@@ -37,19 +49,19 @@ export function matchRewrites(base: readonly Line[], side: readonly Line[], othe
 }
 
 /** The maximal runs of tokens that pass the test, without punctuation. */
-function phrasesOf(lines: readonly Line[], test: (token: Token) => boolean): Token[][] {
+function phrasesOf(lines: readonly TokenLine[], test: (token: Token) => boolean): Token[][] {
   const phrases: Token[][] = [[]]
   for (const token of tokensOf(lines)) {
     if (test(token) && !isBoundary(token)) phrases.at(-1)?.push(token)
     else if (phrases.at(-1)?.length !== 0) phrases.push([])
   }
-  return phrases.filter((phrase) => weightOf(phrase) >= 2)
+  return phrases.filter((phrase) => tokenWeight(phrase) >= 2)
 }
 
 const keyOf = (tokens: readonly Token[]): string => tokens.map(({ text }) => text).join('\0')
 
 /** What a split or join can cut off a line: its first and last tokens, longest first. */
-function edgeWordsOf(line: Line): Token[][] {
+function edgeWordsOf(line: TokenLine): Token[][] {
   const tokens = line.tokens.filter((token) => !isBoundary(token))
   return [4, 3, 2, 1].flatMap((length) => [tokens.slice(0, length), tokens.slice(-length)])
 }
@@ -72,14 +84,18 @@ function linkDoubtful(word: readonly Token[], copy: readonly Token[]): void {
  * A word moved to another block is too short for a match, and looks deleted and retyped. If the other side removed
  * just that word, the copy would bring it back, so it is matched as doubtful.
  */
-export function matchMovedWords(base: readonly Line[], side: readonly Line[], other: readonly Line[]): void {
+export function matchMovedWords(
+  base: readonly TokenLine[],
+  side: readonly TokenLine[],
+  other: readonly TokenLine[],
+): void {
   const survivors = survivorsOf([...side, ...other])
   const removed = new Map(
     phrasesOf(base, (token) => !survivors.has(token))
       .filter((word) => !isLabel(word))
       .map((word) => [keyOf(word), word]),
   )
-  const replaced = replacedBy(side)
+  const replaced = overtypedTokens(side)
   for (const line of side.filter(hasUnmatched)) {
     for (const copy of edgeWordsOf(line)) {
       const word = removed.get(keyOf(copy))
@@ -97,7 +113,11 @@ export function matchMovedWords(base: readonly Line[], side: readonly Line[], ot
  * Deleting a block that the other side edited is a conflict. If all that is left of the block is its first or last
  * word, the conflict must cover that word too, or restoring the block would repeat it.
  */
-export function matchEdgeWords(base: readonly Line[], side: readonly Line[], other: readonly Line[]): void {
+export function matchEdgeWords(
+  base: readonly TokenLine[],
+  side: readonly TokenLine[],
+  other: readonly TokenLine[],
+): void {
   const survivors = survivorsOf(side)
   const typed = new Map(phrasesOf(side, (token) => token.base === null).map((word) => [keyOf(word), word]))
   const isEditedByOther = editsOf(other)
@@ -117,7 +137,11 @@ export function matchEdgeWords(base: readonly Line[], side: readonly Line[], oth
  * New text at the end of the line above a deleted block may be that block, joined and wholly retyped: if the block
  * is short, or if the deletion began in that line.
  */
-export function matchRetyped(base: readonly Line[], side: readonly Line[], other: readonly Line[]): void {
+export function matchRetyped(
+  base: readonly TokenLine[],
+  side: readonly TokenLine[],
+  other: readonly TokenLine[],
+): void {
   const survivors = survivorsOf(side)
   const isEditedByOther = editsOf(other)
   for (const line of side.filter(hasUnmatched)) {

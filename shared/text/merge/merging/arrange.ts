@@ -1,7 +1,7 @@
 /** Puts merged blocks in order, and repairs what depends on their neighbours. */
 import { NODES } from '../../schema.ts'
 import { copyValues } from '../attributes.ts'
-import { type Cluster, isNew, type Merged } from '../matching/clusters.ts'
+import { type Cluster, isNewLine, type MergedBlock } from '../matching/clusters.ts'
 import {
   at,
   deriveId,
@@ -14,19 +14,19 @@ import {
   type Versions,
 } from '../node.ts'
 import { mergeOrder, type Order } from './order.ts'
-import type { Line } from '../tokens.ts'
+import type { TokenLine } from '../tokens.ts'
 
-export type Outcome = { cluster: Cluster; blocks: readonly Merged[] }
-type Index = Versions<Map<string, Line>>
+export type ClusterResult = { cluster: Cluster; blocks: readonly MergedBlock[] }
+type Index = Versions<Map<string, TokenLine>>
 
 /** By key, the blocks that must come right behind it: the rest of a split block, and what was typed in between. */
 function findTails(
-  lines: Versions<Line[]>,
+  lines: Versions<TokenLine[]>,
   index: Index,
-  outcomes: readonly Outcome[],
+  outcomes: readonly ClusterResult[],
 ): Map<string, string[]> {
   const tails = new Map<string, string[]>()
-  const isShared = ({ key }: Merged): boolean => index.ours.has(key) && index.theirs.has(key)
+  const isShared = ({ key }: MergedBlock): boolean => index.ours.has(key) && index.theirs.has(key)
   for (const { cluster, blocks } of outcomes) {
     for (const [place, block] of blocks.entries()) {
       if (place === 0 || isShared(block)) continue
@@ -34,7 +34,7 @@ function findTails(
       const own = cluster[side].findIndex(({ key }) => key === block.key)
       if (own < 1) continue
       const tail = lines[side].slice(at(cluster[side], own - 1).index + 1, at(cluster[side], own).index + 1)
-      if (tail.slice(0, -1).every(isNew))
+      if (tail.slice(0, -1).every(isNewLine))
         tails.set(
           at(blocks, place - 1).key,
           tail.filter((line) => !isShared(line)).map(({ key }) => key),
@@ -60,7 +60,11 @@ export function liftMonthHeading(nodes: Node[], place: number): void {
   nodes[place] = { ...node, attrs: copyValues(node.attrs, {}, ['monthHeading']) }
 }
 
-function fitNeighbours(blocks: readonly Merged[], lines: Versions<Line[]>, index: Index): Merged[] {
+function fitNeighbours(
+  blocks: readonly MergedBlock[],
+  lines: Versions<TokenLine[]>,
+  index: Index,
+): MergedBlock[] {
   const theirIds = new Set(
     blocks.filter(({ key }) => index.theirs.has(key)).flatMap(({ node }) => idsOf(node)),
   )
@@ -93,9 +97,9 @@ function fitNeighbours(blocks: readonly Merged[], lines: Versions<Line[]>, index
 }
 
 export function arrange(
-  lines: Versions<Line[]>,
-  outcomes: readonly Outcome[],
-): Omit<Order, 'keys'> & { blocks: Merged[] } {
+  lines: Versions<TokenLine[]>,
+  outcomes: readonly ClusterResult[],
+): Omit<Order, 'keys'> & { blocks: MergedBlock[] } {
   const nodes = new Map(outcomes.flatMap(({ blocks }) => blocks.map(({ key, node }) => [key, node] as const)))
   const index = mapVersions(lines, (list) => new Map(list.map((line) => [line.key, line])))
   const tails = findTails(lines, index, outcomes)
@@ -117,7 +121,7 @@ export function arrange(
     continues: (previous, key) => sameMonth(nodes.get(previous), nodes.get(key)),
     monthOf: (key) => parseInt(String(nodes.get(key)?.attrs['months'])) || undefined,
   })
-  const withTail = (key: string): Merged[] => {
+  const withTail = (key: string): MergedBlock[] => {
     const node = nodes.get(key)
     return node === undefined ? [] : [{ key, node }, ...(tails.get(key) ?? []).flatMap(withTail)]
   }

@@ -1,21 +1,21 @@
 /** Gives merged text its block types, attributes and children. */
 import { NODES } from '../../schema.ts'
 import { copyValues, mergeShape } from '../attributes.ts'
-import type { Merged } from '../matching/clusters.ts'
-import { createConflict, describeValue, type Report } from './conflict.ts'
-import type { Script } from './hunks.ts'
+import type { MergedBlock } from '../matching/clusters.ts'
+import { createConflict, describeValue, type MergeLog } from './conflict.ts'
+import type { ClusterHunks } from './hunks.ts'
 import { deriveId, mapVersions, type Node, SIDES, type Versions } from '../node.ts'
 import type { Rendered } from './render.ts'
 import { baseLineOf, type Token } from '../tokens.ts'
 
-export type MergeChildren = (nodes: Versions<Node>, report: Report) => readonly Node[]
+export type MergeChildren = (nodes: Versions<Node>, report: MergeLog) => readonly Node[]
 
 /** Merges the type, attributes and children of a node that both sides kept. */
 export function mergeNode(
   nodes: Versions<Node>,
   runs: Node['runs'],
   children: readonly Node[],
-  report: Report,
+  report: MergeLog,
 ): Node {
   const { type, attrs, clashes } = mergeShape(nodes)
   const node = { ...(type === nodes.theirs.type ? nodes.theirs : nodes.ours), attrs, runs, children }
@@ -42,7 +42,7 @@ function convertLike(node: Node, model: Node): Node {
 }
 
 /** The second half of a split block follows the type, month or list that the other side gave the block. */
-function splitOff({ kept }: Script, start: Token): Node {
+function splitOff({ kept }: ClusterHunks, start: Token): Node {
   const { node, tokens } = start.line
   const source = tokens.find(({ base }) => kept.ours.has(base) && kept.theirs.has(base))?.base
   const isOurs = tokens.some((token) => kept.ours.get(token.base) === token)
@@ -57,11 +57,11 @@ function splitOff({ kept }: Script, start: Token): Node {
 }
 
 export function toBlocks(
-  script: Script,
+  script: ClusterHunks,
   rendered: readonly Rendered[],
   mergeChildren: MergeChildren,
-  report: Report,
-): Merged[] {
+  report: MergeLog,
+): MergedBlock[] {
   return rendered.flatMap(({ start, runs }) => {
     const original = start.base ?? start
     const [theirs, ours] = SIDES.map((side) => script.kept[side].get(original)?.line.node)

@@ -1,10 +1,10 @@
 /** Three-way merge of a sequence of blocks: the body, or the content of a cell. */
 import { NODES } from '../../schema.ts'
-import { arrange, type Outcome } from './arrange.ts'
+import { arrange, type ClusterResult } from './arrange.ts'
 import { type MergeChildren, mergeNode } from './assemble.ts'
 import { copyValues } from '../attributes.ts'
-import { alignVersions, type Cluster, findClusters, type Merged, nodesOf } from '../matching/clusters.ts'
-import { blockOf, type Conflict, createConflict, type Report } from './conflict.ts'
+import { alignVersions, type Cluster, findClusters, type MergedBlock, nodesOf } from '../matching/clusters.ts'
+import { blockIdOfNode, type Conflict, createConflict, type MergeLog } from './conflict.ts'
 import { findDuplicates } from '../matching/duplicates.ts'
 import {
   createNode,
@@ -17,12 +17,12 @@ import {
   textOf,
   type Versions,
 } from '../node.ts'
-import { describePlace, NEIGHBOURS } from '../describePlace.ts'
-import { firstIds, hasId, sectionsOf } from '../outline.ts'
-import type { Change, Place } from '../storedChange.ts'
+import { describePlace, REMEMBERED_NEIGHBOURS } from '../describePlace.ts'
+import { firstIds, hasId, sectionIdsOf } from '../outline.ts'
+import type { StoredChange, ChangePlace } from '../storedChange.ts'
 import { mergeTable } from './table.ts'
 import { clusterConflict, keepTheirs, mergeCluster } from './text.ts'
-import type { Line } from '../tokens.ts'
+import type { TokenLine } from '../tokens.ts'
 import { findMisaligned } from './wordCounts.ts'
 
 /** How many preceding blocks a conflict remembers, in case the nearest are deleted before it is decided. */
@@ -37,7 +37,7 @@ const mergeChildren: MergeChildren = (nodes, report) =>
       )
 
 /** Merges two copies of a new block. There is no base, so marks and attributes count as additions. */
-function mergeCopies(ours: Line, theirs: Line, report: Report): Merged[] {
+function mergeCopies(ours: TokenLine, theirs: TokenLine, report: MergeLog): MergedBlock[] {
   if (textOf(ours.node) !== textOf(theirs.node)) {
     // Whichever is chosen stands where theirs does, and the month keeps its heading.
     const own = { ...ours.node, attrs: copyValues(ours.node.attrs, theirs.node.attrs, ['monthHeading']) }
@@ -52,7 +52,11 @@ function mergeCopies(ours: Line, theirs: Line, report: Report): Merged[] {
 }
 
 /** Records where our version of a conflict belongs: behind `preceding`, of which `result` has the survivors. */
-function locate(conflict: Conflict, preceding: readonly Line[], result: ReadonlyMap<string, Node>): void {
+function locate(
+  conflict: Conflict,
+  preceding: readonly TokenLine[],
+  result: ReadonlyMap<string, Node>,
+): void {
   if (conflict.patch.cell !== null) return
   const anchors: Node[] = []
   let nearest: Node | undefined
@@ -63,21 +67,25 @@ function locate(conflict: Conflict, preceding: readonly Line[], result: Readonly
     if (anchors.length >= 2 * ANCHORS) break
   }
   conflict.patch.after = anchors.flatMap((node) => idsOf(node).slice(0, 1))
-  conflict.block ??= blockOf(nearest ?? result.values().next().value)
+  conflict.block ??= blockIdOfNode(nearest ?? result.values().next().value)
   const [[from], [to]] = [conflict.patch.from, conflict.patch.to]
   if (to !== undefined && from?.type === to.type && from.attrs['months'] !== to.attrs['months'])
     conflict.patch.move = idsOf(to)
 }
 
-function placeInOurs(run: [number, number], ours: readonly Line[], result: ReadonlyMap<string, Node>): Place {
+function placeInOurs(
+  run: [number, number],
+  ours: readonly TokenLine[],
+  result: ReadonlyMap<string, Node>,
+): ChangePlace {
   const settled = new Set(nodesOf(ours.filter(({ key }) => result.has(key))))
   return describePlace(nodesOf(ours), run, (node) => settled.has(node))
 }
 
 /** The runs of our blocks that the result lacks, and that stand apart from the conflict's other blocks. */
 function strayRuns(
-  patch: Change,
-  ours: readonly Line[],
+  patch: StoredChange,
+  ours: readonly TokenLine[],
   result: ReadonlyMap<string, Node>,
 ): [number, number][] {
   const [wanted, present] = [firstIds(patch.to), firstIds(patch.from)]
@@ -88,12 +96,16 @@ function strayRuns(
     if (last?.[1] === index) last[1]++
     else runs.push([index, index + 1])
   }
-  const isLacking = ({ key, node }: Line): boolean => !result.has(key) && !hasId(node, present)
+  const isLacking = ({ key, node }: TokenLine): boolean => !result.has(key) && !hasId(node, present)
   return runs.length > 1 ? runs.filter((run) => ours.slice(...run).every(isLacking)) : []
 }
 
 /** What else finds a conflict's blocks again after later edits, or the place of ours if theirs were deleted. */
-function addNeighbours(patch: Change, ours: readonly Line[], result: ReadonlyMap<string, Node>): void {
+function addNeighbours(
+  patch: StoredChange,
+  ours: readonly TokenLine[],
+  result: ReadonlyMap<string, Node>,
+): void {
   const isAbsent = patch.from.length === 0
   const [body, ids] = isAbsent
     ? [nodesOf(ours), firstIds(patch.to)]
@@ -107,15 +119,15 @@ function addNeighbours(patch: Change, ours: readonly Line[], result: ReadonlyMap
   }
   const strays = patch.move.length > 0 ? [] : strayRuns(patch, ours, result)
   if (strays.length > 0) patch.places = strays.map((run) => placeInOurs(run, ours, result))
-  patch.before = firstIds(body.slice(end, end + NEIGHBOURS))
-  patch.sections = sectionsOf(body, patch.from)
+  patch.before = firstIds(body.slice(end, end + REMEMBERED_NEIGHBOURS))
+  patch.sections = sectionIdsOf(body, patch.from)
   const above = body[start - 1]
   if (above?.runs[0] && hasId(above, patch.after.slice(0, 1))) patch.preceding = ownText(above)
 }
 
 function positionConflict(
   keys: readonly string[],
-  lines: Versions<Line[]>,
+  lines: Versions<TokenLine[]>,
   result: ReadonlyMap<string, Node>,
 ): Conflict {
   const preceding = mapVersions(lines, (list) =>
@@ -126,23 +138,23 @@ function positionConflict(
   )
   const moved = keys.flatMap((key) => result.get(key) ?? [])
   const versions = mapVersions(preceding, (list) => nodesOf(list.slice(-1)).map(ownText).join(''))
-  const conflict = createConflict({ kind: 'position', block: blockOf(moved[0]), ...versions })
+  const conflict = createConflict({ kind: 'position', block: blockIdOfNode(moved[0]), ...versions })
   locate(conflict, preceding.ours, result)
   conflict.patch.move = moved.flatMap((node) => idsOf(node).slice(0, 1))
   return conflict
 }
 
-type ClusterMerge = { outcomes: Outcome[]; found: [Conflict, Cluster][] }
+type ClusterMerge = { outcomes: ClusterResult[]; found: [Conflict, Cluster][] }
 
 /** Merges each cluster. If a word fails the count, it starts again with the word's blocks as one conflict. */
 function mergeClusters(
-  lines: Versions<Line[]>,
-  duplicates: ReadonlyMap<Line, Line>,
-  groups: readonly Line[][] = [],
+  lines: Versions<TokenLine[]>,
+  duplicates: ReadonlyMap<TokenLine, TokenLine>,
+  groups: readonly TokenLine[][] = [],
 ): ClusterMerge {
   const misaligned = new Set(groups.flat())
-  const report: Report = { conflicts: [] }
-  const merge = (cluster: Cluster): Merged[] => {
+  const report: MergeLog = { conflicts: [] }
+  const merge = (cluster: Cluster): MergedBlock[] => {
     if (cluster.base.some((line) => misaligned.has(line))) return keepTheirs(cluster, report)
     const [[ours], [theirs]] = [cluster.ours, cluster.theirs]
     return ours && theirs && duplicates.has(ours) && cluster.base.length === 0
@@ -150,7 +162,7 @@ function mergeClusters(
       : mergeCluster(cluster, mergeChildren, report)
   }
   const found: [Conflict, Cluster][] = []
-  const outcomes = findClusters(lines, [...groups, ...duplicates]).map((cluster): Outcome => {
+  const outcomes = findClusters(lines, [...groups, ...duplicates]).map((cluster): ClusterResult => {
     const known = report.conflicts.length
     const blocks = merge(cluster)
     for (const conflict of report.conflicts.slice(known)) found.push([conflict, cluster])
@@ -162,7 +174,7 @@ function mergeClusters(
   return more.length > 0 ? mergeClusters(lines, duplicates, [...groups, ...more]) : { outcomes, found }
 }
 
-export function mergeBlocks(nodes: Versions<readonly Node[]>, report: Report): readonly Node[] {
+export function mergeBlocks(nodes: Versions<readonly Node[]>, report: MergeLog): readonly Node[] {
   if (sameList(nodes.base, nodes.ours, sameNode)) return nodes.theirs
   const lines = alignVersions(nodes)
   const duplicates = findDuplicates(lines)

@@ -2,9 +2,9 @@ import { z } from 'zod'
 import { BlockId } from '#shared/plan/ids.ts'
 import { Decision, SUM_ROLES } from '#shared/plan/decisions/decision.ts'
 import { idsOf, type Node, textOf, type Versions, withoutSource } from '../node.ts'
-import { Change } from '../storedChange.ts'
+import { StoredChange } from '../storedChange.ts'
 
-export type Patch = Change
+export type Patch = StoredChange
 
 export const CONTEXT_LENGTH = 16
 export const MAX_CLIENTS = 16
@@ -26,7 +26,7 @@ export const Conflict = z.object({
   /** Yjs clients that wrote `theirs`. The merge leaves this empty for its caller to fill. */
   clients: z.array(z.int().nonnegative()).max(MAX_CLIENTS),
   /** How to get from the merged text to our version. */
-  patch: Change,
+  patch: StoredChange,
   /** The decisions that go with `patch`, so that a row which we dropped comes back dropped. */
   decisions: z.array(Decision).optional(),
   /** Only shared/upgrade reads these two. */
@@ -38,9 +38,9 @@ export const Conflict = z.object({
 export type Conflict = z.infer<typeof Conflict>
 
 /** What a merge accumulates. */
-export type Report = { conflicts: Conflict[] }
+export type MergeLog = { conflicts: Conflict[] }
 
-export const blockOf = (node: Node | undefined): BlockId | null =>
+export const blockIdOfNode = (node: Node | undefined): BlockId | null =>
   BlockId.safeParse(node && idsOf(node)[0]).data ?? null
 
 export const describe = (nodes: readonly Node[]): string => nodes.map(textOf).join('\n')
@@ -55,7 +55,7 @@ export function createConflict(
   to: readonly Node[] = [],
 ): Conflict {
   return {
-    block: blockOf(from[0]),
+    block: blockIdOfNode(from[0]),
     field: null,
     before: '',
     after: '',

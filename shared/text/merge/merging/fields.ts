@@ -5,7 +5,7 @@
 import { fieldEdit, type FieldId, fieldInsertion, fieldKey } from '#shared/plan/fields/fieldEdits.ts'
 import { FIELD_NAMES, fieldsIn, tailsIn, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { pushAll } from '../arrays.ts'
-import { type Conflict, CONTEXT_LENGTH, createConflict, type Report } from './conflict.ts'
+import { type Conflict, CONTEXT_LENGTH, createConflict, type MergeLog } from './conflict.ts'
 import { idsOf, mapVersions, type Node, ownText, SIDES, type Versions } from '../node.ts'
 import { spliceText } from '../splice.ts'
 
@@ -115,7 +115,7 @@ function conflictOf({ id, field, fields, clause }: Contest, body: Body): Conflic
 /** Gives blocks that both sides edited the same fields in every version, and then runs `merge`. */
 export function mergeFields(
   bodies: Versions<Body>,
-  report: Report,
+  report: MergeLog,
   merge: (bodies: Versions<Body>) => Body,
 ): Body {
   const byId = mapVersions(bodies, (body) => new Map(body.map((node) => [idOf(node), node])))

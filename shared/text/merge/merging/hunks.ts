@@ -1,6 +1,6 @@
 import type { Cluster } from '../matching/clusters.ts'
 import { at, mapVersions, opposite, sameList, type Side, SIDES } from '../node.ts'
-import { isBoundary, isBreak, type Line, sameText, type Token } from '../tokens.ts'
+import { isBoundary, isBreak, type TokenLine, sameText, type Token } from '../tokens.ts'
 
 /** One side replaced the base tokens [from, to). */
 export type Hunk = {
@@ -14,7 +14,7 @@ export type Hunk = {
 }
 
 /** A cluster's base tokens and both sides' changes to them. */
-export type Script = {
+export type ClusterHunks = {
   base: Token[]
   hunks: Record<Side, Hunk[]>
   /** Each side's token for a base token that it kept. */
@@ -88,7 +88,7 @@ function findHunks(base: readonly Token[], tokens: readonly Token[], side: Side)
 }
 
 /** The base tokens in a side's order. A deleted token stays with a surviving neighbour from its block. */
-function reorder(lines: readonly Line[], side: readonly Token[]): Token[] {
+function reorder(lines: readonly TokenLine[], side: readonly Token[]): Token[] {
   const places = new Map(side.map(({ base }, index) => [base, index]))
   let place = -1
   const placed = lines.flatMap(({ tokens }) => {
@@ -115,7 +115,7 @@ function remap(hunks: readonly Hunk[], base: readonly Token[], reordered: readon
 }
 
 /** Expresses both sides as hunks on one base; null if they rearranged its text incompatibly. */
-export function createScript(cluster: Cluster): Script | null {
+export function createScript(cluster: Cluster): ClusterHunks | null {
   const tokens = mapVersions(cluster, (lines) => lines.flatMap((line) => line.tokens))
   const orders = { ours: reorder(cluster.base, tokens.ours), theirs: reorder(cluster.base, tokens.theirs) }
   const mover = SIDES.find((side) => !sameList(orders[side], tokens.base)) ?? 'theirs'
@@ -124,7 +124,7 @@ export function createScript(cluster: Cluster): Script | null {
   if (!sameList(orders[other], base))
     others = sameList(orders[other], tokens.base) ? remap(others, tokens.base, base) : null
   if (others === null) return null
-  const keptBy = (side: Side): Script['kept'][Side] =>
+  const keptBy = (side: Side): ClusterHunks['kept'][Side] =>
     new Map(tokens[side].filter((token) => token.base !== null).map((token) => [token.base, token]))
   const hunks = { ours: others, theirs: others, [mover]: findHunks(base, tokens[mover], mover) }
   return { base, hunks, kept: { ours: keptBy('ours'), theirs: keptBy('theirs') } }

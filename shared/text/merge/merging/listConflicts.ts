@@ -5,7 +5,7 @@ import { type Conflict, describe } from './conflict.ts'
 import { at, idsOf, type Node } from '../node.ts'
 
 /** The number or bullet that a text starts with, or ''. */
-export const labelOf = (text: string): string =>
+export const leadingMarker = (text: string): string =>
   typedNumber(text)?.text ??
   /^(?:[一二三四五六七八九十]是|第[一二三四五六七八九十]+[，,、]|[-*+#•·●■◆★—]|[A-Za-z][.、)])/u.exec(
     text,
@@ -19,7 +19,7 @@ function edgeOf({ kind, base, ours, theirs, before, after, patch }: Conflict): '
   if (kind !== 'text' || patch.cell !== null || patch.from.length !== 1 || patch.to.length !== 1) return null
   const versions = [base, ours, theirs]
   const isLabel = (text: string): boolean =>
-    !hasWords((before + text).slice(labelOf(before + text + after).length))
+    !hasWords((before + text).slice(leadingMarker(before + text + after).length))
   if (after !== '' && versions.every(isLabel)) return 'start'
   return after === '' && !versions.some(hasWords) ? 'end' : null
 }

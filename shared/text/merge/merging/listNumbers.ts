@@ -15,7 +15,7 @@ import { NODES } from '../../schema.ts'
 import { at, type Attrs, mapVersions, type Node, ownText, sameList, SIDES, type Versions } from '../node.ts'
 import type { Body } from '../outline.ts'
 import { spliceText } from '../splice.ts'
-import type { Change } from '../storedChange.ts'
+import type { StoredChange } from '../storedChange.ts'
 
 /** The number that each line is to have, by id. */
 type Numbers = ReadonlyMap<unknown, number>
@@ -46,11 +46,11 @@ const blockOf = memoizeWeak((node: Node): Block => {
   }
 })
 
-export const linesOf = memoizeWeak((body: Body): BlockLine[] => listLines(body.map(blockOf)))
+export const listLinesOfBody = memoizeWeak((body: Body): BlockLine[] => listLines(body.map(blockOf)))
 
 /** The lines whose numbers are stored, by id. */
 const storedIn = memoizeWeak((body: Body): Map<unknown, NumberedLine & Pick<BlockLine, 'source'>> => {
-  const lines = linesOf(body)
+  const lines = listLinesOfBody(body)
   return new Map(
     numberedLines(lines).flatMap((line) => {
       const { source } = at(lines, line.index)
@@ -60,10 +60,14 @@ const storedIn = memoizeWeak((body: Body): Map<unknown, NumberedLine & Pick<Bloc
 })
 
 export const haveSameLines = (a: Body, b: Body): boolean =>
-  sameList(linesOf(a), linesOf(b), (x, y) => x.id === y.id && x.marker === y.marker && x.opens === y.opens)
+  sameList(
+    listLinesOfBody(a),
+    listLinesOfBody(b),
+    (x, y) => x.id === y.id && x.marker === y.marker && x.opens === y.opens,
+  )
 
 const pinnedIn = (base: Body, side: Body): Numbers =>
-  haveSameLines(base, side) ? new Map() : pinnedNumbers(linesOf(base), linesOf(side))
+  haveSameLines(base, side) ? new Map() : pinnedNumbers(listLinesOfBody(base), listLinesOfBody(side))
 
 const styleOf = memoizeWeak((front: Attrs) => frontOfValues({ numbering: front['numbering'] }).numbering[2])
 
@@ -73,7 +77,7 @@ function withMarkers(body: Body, markers: ReadonlyMap<number, string>): Body {
   return body.map((node, index) => {
     const text = markers.get(index)
     if (text === undefined) return node
-    const { source, marker } = at(linesOf(body), index)
+    const { source, marker } = at(listLinesOfBody(body), index)
     return source === 'text'
       ? spliceText(node, [{ from: 0, to: marker.length, text }])
       : { ...node, attrs: { ...node.attrs, number: text } }
@@ -137,11 +141,11 @@ export function mergeNumbered(
   const merged = withNumbers(words, new Map(shifted))
   // Counting from the side that set numbers lets them move too: 1、2、2、 corrected to 1、2、3、 is one sequence there.
   const start = pins.ours.size > pins.theirs.size ? 'ours' : pins.theirs.size > 0 ? 'theirs' : 'base'
-  const markers = renumberedMarkers(linesOf(bodies[start]), linesOf(merged), {
+  const markers = renumberedMarkers(listLinesOfBody(bodies[start]), listLinesOfBody(merged), {
     keeps: ({ id, value }) =>
       pins[start].has(id) ? pins[start].get(id) !== value : pinned.get(id) === value,
     style: front && styleOf(front),
-    sides: SIDES.map((side) => linesOf(bodies[side])),
+    sides: SIDES.map((side) => listLinesOfBody(bodies[side])),
   })
   return withMarkers(merged, markers)
 }
@@ -165,8 +169,8 @@ export function withoutListConversions(base: Body, wanted: Body): Body {
 /** Applies a change whatever numbers its lines have by now, and renumbers the lists that it changes. */
 export function keepListsConsecutive<Result extends { body: Body }>(
   body: Body,
-  change: Change,
-  apply: (body: Body, change: Change) => Result,
+  change: StoredChange,
+  apply: (body: Body, change: StoredChange) => Result,
   front?: Attrs,
 ): Result {
   if (change.keepsNumbers) return apply(body, change)
@@ -179,7 +183,7 @@ export function keepListsConsecutive<Result extends { body: Body }>(
   const asToday = (nodes: Body): Node[] => [...withNumbers(nodes, numbersFrom(body, nodes, retyped))]
   const result = apply(body, { ...change, from: asToday(change.from), to: asToday(change.to) })
   if (storedIn(result.body).size === 0 || haveSameLines(body, result.body)) return result
-  const markers = renumberedMarkers(linesOf(body), linesOf(result.body), {
+  const markers = renumberedMarkers(listLinesOfBody(body), listLinesOfBody(result.body), {
     keeps: ({ id }, isNewList) => retyped.has(id) || (isNewList && !storedIn(body).has(id)),
     style: front && styleOf(front),
   })

@@ -3,7 +3,7 @@ import { mergePeriods } from '../../period.ts'
 import { NODES } from '../../schema.ts'
 import { mergeValues } from '../attributes.ts'
 import { mergeBlocks } from './blocks.ts'
-import { type Conflict, createConflict, describeValue, type Report } from './conflict.ts'
+import { type Conflict, createConflict, describeValue, type MergeLog } from './conflict.ts'
 import { joinListConflicts } from './listConflicts.ts'
 import { mergeNumbered } from './listNumbers.ts'
 import { mergeHeaded } from './monthHeadings.ts'
@@ -32,7 +32,7 @@ function mergeFronts(fronts: Versions<Attrs>): { front: Attrs; contested: string
 }
 
 /** `bodies` are the versions with each side's plan-wide replacements made in all three. */
-export type MergedWords = Report & { tree: Tree; bodies: Versions<Tree['body']> }
+export type MergedWords = MergeLog & { tree: Tree; bodies: Versions<Tree['body']> }
 
 /** Three-way merge of words, in which `theirs` wins each conflict. It knows no rows: a plan is merged by `mergePlans`. */
 export function mergeTrees(base: Tree, ours: Tree, theirs: Tree): MergedWords {

@@ -1,10 +1,10 @@
 /** A month's heading is stored on its first item, and so passes from item to item. It is merged as the month's own. */
 import { mapVersions, type Node, SIDES, type Versions } from '../node.ts'
-import { type Body, monthsOf } from '../outline.ts'
+import { type Body, monthsAttribute } from '../outline.ts'
 
 const headingOf = (node: Node | undefined): unknown => node?.attrs['monthHeading']
-const keyOf = (node: Node): string => `${String(monthsOf(node))} ${String(node.attrs['id'])}`
-const wordingOf = (node: Node): string => `${String(monthsOf(node))} ${String(headingOf(node))}`
+const keyOf = (node: Node): string => `${String(monthsAttribute(node))} ${String(node.attrs['id'])}`
+const wordingOf = (node: Node): string => `${String(monthsAttribute(node))} ${String(headingOf(node))}`
 
 const withHeading = (node: Node, monthHeading: unknown): Node =>
   monthHeading === undefined ? node : { ...node, attrs: { ...node.attrs, monthHeading } }
@@ -14,8 +14,8 @@ function headingsIn(body: Body): Map<string, unknown> {
   const headings = new Map<string, unknown>()
   let first: Node | undefined
   for (const node of body) {
-    if (monthsOf(node) !== monthsOf(first) || headingOf(node) !== undefined) first = node
-    if (monthsOf(node)) headings.set(keyOf(node), headingOf(first))
+    if (monthsAttribute(node) !== monthsAttribute(first) || headingOf(node) !== undefined) first = node
+    if (monthsAttribute(node)) headings.set(keyOf(node), headingOf(first))
   }
   return headings
 }
@@ -41,7 +41,11 @@ export function mergeHeaded(given: Versions<Body>, merge: (bodies: Versions<Body
   const bodies = withRewordings(given)
   const sides = SIDES.map((side) => headingsIn(bodies[side]))
   return merge(bodies).map((node, index, merged) => {
-    if (!monthsOf(node) || headingOf(node) !== undefined || monthsOf(merged[index - 1]) === monthsOf(node))
+    if (
+      !monthsAttribute(node) ||
+      headingOf(node) !== undefined ||
+      monthsAttribute(merged[index - 1]) === monthsAttribute(node)
+    )
       return node
     const headings = sides.filter((side) => side.has(keyOf(node))).map((side) => side.get(keyOf(node)))
     return headings.every(Boolean) ? withHeading(node, headings[0]) : node

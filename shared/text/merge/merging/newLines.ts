@@ -3,16 +3,16 @@ import { listKey } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { type NumberedLine, numberedLines } from '#shared/plan/numbering/renumber.ts'
 import { at } from '../node.ts'
 import type { Body } from '../outline.ts'
-import { linesOf, withNumbers } from './listNumbers.ts'
+import { listLinesOfBody, withNumbers } from './listNumbers.ts'
 
 const listsOf = (body: Body): NumberedLine[][] => [
-  ...new Set(numberedLines(linesOf(body)).map(({ list }) => list)),
+  ...new Set(numberedLines(listLinesOfBody(body)).map(({ list }) => list)),
 ]
 
 /** An entry that was alone shows no number, so its new neighbours have none to count on from. All become automatic. */
 export function joinLoneEntries(before: Body, after: Body): Body {
-  const old = new Map(linesOf(before).map((line) => [line.id, line]))
-  const lines = linesOf(after)
+  const old = new Map(listLinesOfBody(before).map((line) => [line.id, line]))
+  const lines = listLinesOfBody(after)
   let start = 0
   const runs = Map.groupBy(lines.keys(), (index) => (at(lines, index).continuesRun ? start : (start = index)))
   const joined = new Set(
@@ -44,7 +44,7 @@ function runsOn([first]: readonly NumberedLine[], others: readonly NumberedLine[
 
 /** Counts a list of only new lines from 1. The 2、 of a restored line followed a line that is gone. */
 export function startNewLists(before: Body, after: Body): Body {
-  const old = new Set(linesOf(before).map(({ id }) => id))
+  const old = new Set(listLinesOfBody(before).map(({ id }) => id))
   const lists = listsOf(after)
   const numbers = lists.flatMap((list) => {
     const first = at(list, 0)

@@ -1,9 +1,9 @@
 /** The rules for two hunks of different sides that overlap or touch. */
 import { areAlike, gistOf } from '../matching/alike.ts'
 import { type Hunk, sameHunk } from './hunks.ts'
-import { labelOf } from './listConflicts.ts'
+import { leadingMarker } from './listConflicts.ts'
 import { sameList } from '../node.ts'
-import { isBoundary, isBreak, isFigure, isHan, print, sameText, type Token } from '../tokens.ts'
+import { isBoundary, isBreak, isFigure, isHan, textOfTokens, sameText, type Token } from '../tokens.ts'
 
 const isInsertion = (hunk: Hunk): boolean => hunk.removed.length === 0
 const isDeletion = (hunk: Hunk): boolean => hunk.inserted.length === 0
@@ -50,11 +50,11 @@ function insertionsClash(a: Hunk, b: Hunk, base: readonly Token[]): boolean {
     !areSeparate(first, second) ||
     (isStop(first.inserted.at(-1)) && isStop(second.inserted[0])) ||
     both(isNote) ||
-    (base[a.from - 1]?.text === '' && both(({ inserted }) => labelOf(print(inserted)) !== '')) ||
+    (base[a.from - 1]?.text === '' && both(({ inserted }) => leadingMarker(textOfTokens(inserted)) !== '')) ||
     both(({ inserted }) => opens(inserted.at(-1))) ||
     both(({ inserted }) => closes(inserted[0])) ||
     withoutFigures(a) === withoutFigures(b) ||
-    areAlike(gistOf(print(a.inserted)), gistOf(print(b.inserted)))
+    areAlike(gistOf(textOfTokens(a.inserted)), gistOf(textOfTokens(b.inserted)))
   )
 }
 

@@ -6,13 +6,13 @@ import { alignVersions } from '../matching/clusters.ts'
 import { addTo, at, type Node, opposite, ownText, type Side, SIDES, type Versions } from '../node.ts'
 import { type Splice, spliceText } from '../splice.ts'
 import {
-  type Change,
+  type TextSubstitution,
   findSubstitutions,
   isPunctuation,
-  isYear,
+  isYearNumber,
   type Substitution,
 } from '../matching/substitutions.ts'
-import type { Line, Token } from '../tokens.ts'
+import type { TokenLine, Token } from '../tokens.ts'
 
 /** A rewrite that removes this many more characters than the word is not about the word. */
 const MIN_REWRITE = 4
@@ -27,7 +27,7 @@ const offsetOf = (token: Token): number =>
   token.line.tokens.slice(0, token.line.tokens.indexOf(token)).reduce((sum, { text }) => sum + text.length, 0)
 
 /** The tokens that overlap a range of a line's text. */
-function tokensIn({ tokens }: Line, from: number, to: number): Token[] {
+function tokensIn({ tokens }: TokenLine, from: number, to: number): Token[] {
   let end = 0
   return tokens.filter(({ text }) => (end += text.length) > from && end - text.length < to && text !== '')
 }
@@ -45,7 +45,7 @@ const newTokens = (anchor: Token | undefined, step: -1 | 1): Token[] => {
 
 /** What the other side did with each token of the base. */
 class Fates {
-  private readonly lines: Map<Node, Line>
+  private readonly lines: Map<Node, TokenLine>
   private readonly kept: Map<Token | null, Token>
 
   constructor(base: Body, other: Body) {
@@ -70,7 +70,7 @@ class Fates {
   /** Where the other side has the word of a change; 'gone' if it dropped it, and null if it changed the word itself. */
   locate(
     { before, removed, inserted, after }: Substitution,
-    { base, offset }: Change,
+    { base, offset }: TextSubstitution,
   ): Place | 'gone' | null {
     const [word, start] = [before + removed + after, offset - before.length]
     const line = this.lines.get(base)
@@ -99,7 +99,7 @@ class Fates {
         : null
     }
     if (tokens.some((token) => this.kept.has(token))) return null
-    const isRewrite = !isYear(removed) && rewrite.removed.length >= word.length + MIN_REWRITE
+    const isRewrite = !isYearNumber(removed) && rewrite.removed.length >= word.length + MIN_REWRITE
     return text === '' || isRewrite || text.includes(before + inserted + after) ? 'gone' : null
   }
 }

@@ -1,4 +1,4 @@
-import type { Hunk, Script } from './hunks.ts'
+import type { Hunk, ClusterHunks } from './hunks.ts'
 import { mergeMarks } from '../marks.ts'
 import { appendRun, at, opposite, type Run } from '../node.ts'
 import { compareHunks, swallows } from './overlap.ts'
@@ -8,7 +8,7 @@ import { isBreak, type Token } from '../tokens.ts'
 export type Rendered = { start: Token; runs: Run[] }
 
 /** New text takes a mark that the other side put on all that it replaces, or on both its neighbours. */
-function inheritMarks({ base, kept }: Script, hunk: Hunk, marks: string): string {
+function inheritMarks({ base, kept }: ClusterHunks, hunk: Hunk, marks: string): string {
   const around = hunk.removed.length > 0 ? hunk.removed : [base[hunk.from - 1], base[hunk.from]]
   const inherited = [around[0], around.at(-1)].map((token) => {
     const [before, after] = [token?.marks[0], kept[opposite(hunk.side)].get(token)?.marks[0]]
@@ -18,7 +18,7 @@ function inheritMarks({ base, kept }: Script, hunk: Hunk, marks: string): string
 }
 
 /** Applies compatible hunks to the base; null if marks clash or text is left outside any block. */
-export function render(script: Script, hunks: readonly Hunk[]): Rendered[] | null {
+export function render(script: ClusterHunks, hunks: readonly Hunk[]): Rendered[] | null {
   const { base, kept } = script
   const blocks: Rendered[] = []
   // A deleted block's break is still needed if the other side joined more text to that block.

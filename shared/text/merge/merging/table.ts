@@ -3,18 +3,18 @@ import { pairBy } from '#shared/plan/compare/pairBy.ts'
 import { NODES } from '../../schema.ts'
 import { pushAll } from '../arrays.ts'
 import { mergeShape } from '../attributes.ts'
-import { blockOf, type Conflict, createConflict, type Report } from './conflict.ts'
+import { blockIdOfNode, type Conflict, createConflict, type MergeLog } from './conflict.ts'
 import {
   AXES,
   type Axis,
-  buildRows,
-  type Cell,
-  type Grid,
-  isBlank,
+  buildGridRows,
+  type TrackedCell,
+  type TrackGrid,
+  isBlankCell,
   keysOf,
   matchAdditions,
   matchTracks,
-  readGrid,
+  trackGridOf,
   type Track,
 } from '../matching/grid.ts'
 import {
@@ -31,18 +31,21 @@ import {
 } from '../node.ts'
 import { mergeOrder } from './order.ts'
 
-type MergeBlocks = (nodes: Versions<readonly Node[]>, report: Report) => readonly Node[]
+type MergeBlocks = (nodes: Versions<readonly Node[]>, report: MergeLog) => readonly Node[]
 type Keys = Record<Axis, string[]>
 
-const trackOf = (grid: Grid, axis: Axis, key: string): Track | undefined =>
+const trackOf = (grid: TrackGrid, axis: Axis, key: string): Track | undefined =>
   grid[axis].find((track) => track.key === key)
 
-const wordsOf = ({ node }: Cell): string => textOf(node).replaceAll('\n', '')
+const wordsOf = ({ node }: TrackedCell): string => textOf(node).replaceAll('\n', '')
 
-const address = ({ row, column }: Cell): string => `${row[0]?.key} ${column[0]?.key}`
+const address = ({ row, column }: TrackedCell): string => `${row[0]?.key} ${column[0]?.key}`
 
 /** Maps each cell of `to` to the same cell of `from`, by id or else by address. */
-function pairCells(from: readonly Cell[], to: readonly Cell[]): Map<Cell, Cell | undefined> {
+function pairCells(
+  from: readonly TrackedCell[],
+  to: readonly TrackedCell[],
+): Map<TrackedCell, TrackedCell | undefined> {
   const pairs = pairBy(from, to, [
     (cell) => [`${address(cell)} ${idsOf(cell.node)[0]}`],
     ({ node }) => idsOf(node),
@@ -52,18 +55,18 @@ function pairCells(from: readonly Cell[], to: readonly Cell[]): Map<Cell, Cell |
 }
 
 class TableMerge {
-  readonly report: Report = { conflicts: [] }
+  readonly report: MergeLog = { conflicts: [] }
   private readonly table: Node
-  private readonly grids: Versions<Grid>
-  private readonly originals: Map<Cell, Cell | undefined>
+  private readonly grids: Versions<TrackGrid>
+  private readonly originals: Map<TrackedCell, TrackedCell | undefined>
   /** Rows and columns that one side deleted and the other wrote in. */
   private readonly contested: { axis: Axis; key: string }[] = []
 
   constructor(tables: Versions<Node>) {
     const [base, ours, theirs] = [
-      readGrid(tables.base, 'b'),
-      readGrid(tables.ours, 'o'),
-      readGrid(tables.theirs, 't'),
+      trackGridOf(tables.base, 'b'),
+      trackGridOf(tables.ours, 'o'),
+      trackGridOf(tables.theirs, 't'),
     ]
     matchTracks(base, ours)
     matchTracks(base, theirs)
@@ -73,13 +76,13 @@ class TableMerge {
     this.originals = new Map([...pairCells(base.cells, ours.cells), ...pairCells(base.cells, theirs.cells)])
   }
 
-  private isEdited(cell: Cell): boolean {
+  private isEdited(cell: TrackedCell): boolean {
     const original = this.originals.get(cell)
-    return !isBlank(cell) && (original === undefined || wordsOf(original) !== wordsOf(cell))
+    return !isBlankCell(cell) && (original === undefined || wordsOf(original) !== wordsOf(cell))
   }
 
   /** Whether a side deleted all the rows, or all the columns, of the other side's cell. */
-  private isRemoved(cell: Cell, axis: Axis, side: Side): boolean {
+  private isRemoved(cell: TrackedCell, axis: Axis, side: Side): boolean {
     return cell[axis].every(
       ({ key }) => trackOf(this.grids.base, axis, key) && !trackOf(this.grids[side], axis, key),
     )
@@ -103,7 +106,7 @@ class TableMerge {
     return this.order(axis, (key) => !dropped.has(key))
   }
 
-  private mergeCell(ours: Cell, theirs: Cell, mergeBlocks: MergeBlocks): Cell | null {
+  private mergeCell(ours: TrackedCell, theirs: TrackedCell, mergeBlocks: MergeBlocks): TrackedCell | null {
     const original = this.originals.get(theirs)
     const base = original?.node ?? createNode(theirs.node.type, {}, [createNode(NODES.paragraph)])
     const nodes = { base, ours: ours.node, theirs: theirs.node }
@@ -122,7 +125,7 @@ class TableMerge {
         children.length === 0 && theirs.node.children.length > 0 ? [createNode(NODES.paragraph)] : children,
     }
     for (const conflict of this.report.conflicts.slice(known)) {
-      conflict.block = blockOf(node)
+      conflict.block = blockIdOfNode(node)
       conflict.patch.cell ??= idsOf(node)[0] ?? ''
     }
     // A merged cell keeps covering a track unless a side that still has the track split it off.
@@ -138,10 +141,10 @@ class TableMerge {
     return { node, row: covered('row'), column: covered('column') }
   }
 
-  private mergeCells(mergeBlocks: MergeBlocks): Cell[] | null {
+  private mergeCells(mergeBlocks: MergeBlocks): TrackedCell[] | null {
     const partners = pairCells(this.grids.ours.cells, this.grids.theirs.cells)
     const paired = new Set(partners.values())
-    const cells: Cell[] = []
+    const cells: TrackedCell[] = []
     for (const side of SIDES) {
       for (const cell of this.grids[side].cells.filter((one) => !paired.has(one))) {
         const [ours, original] = [partners.get(cell), this.originals.get(cell)]
@@ -161,7 +164,7 @@ class TableMerge {
     return cells
   }
 
-  private trackConflict(axis: Axis, key: string, keys: Keys, cells: readonly Cell[]): Conflict | null {
+  private trackConflict(axis: Axis, key: string, keys: Keys, cells: readonly TrackedCell[]): Conflict | null {
     const all = this.order(axis, (other) => other === key || keys[axis].includes(other))
     const place = all.indexOf(key)
     // The neighbours are enough to find the place again, unless cells span several tracks.
@@ -169,7 +172,7 @@ class TableMerge {
       ? all
       : all.slice(Math.max(0, place - 1), place + 2)
     const [present, absent] = [window, window.filter((other) => other !== key)].map((list) =>
-      buildRows({ ...keys, [axis]: list }, cells),
+      buildGridRows({ ...keys, [axis]: list }, cells),
     )
     if (!present || !absent) return null
     const [from, to] = keys[axis].includes(key) ? [present, absent] : [absent, present]
@@ -177,7 +180,7 @@ class TableMerge {
     const versions = mapVersions(tracks, (list) =>
       list.map(({ node }) => textOf(node)).join(axis === 'row' ? '\t' : '\n'),
     )
-    const block = blockOf(tracks.theirs.find((cell) => this.isEdited(cell))?.node ?? from[0])
+    const block = blockIdOfNode(tracks.theirs.find((cell) => this.isEdited(cell))?.node ?? from[0])
     return createConflict(
       { kind: axis, block, ...versions },
       [{ ...this.table, children: from }],
@@ -196,18 +199,18 @@ class TableMerge {
       this.report.conflicts.push(conflict)
     }
     // An edit whose row and column are both gone could not be restored by choosing either.
-    const isStranded = (cell: Cell): boolean =>
+    const isStranded = (cell: TrackedCell): boolean =>
       AXES.every((axis) => cell[axis].every(({ key }) => !keys[axis].includes(key)))
     return this.grids.ours.cells.some((cell) => this.isEdited(cell) && isStranded(cell))
       ? null
-      : buildRows(keys, cells)
+      : buildGridRows(keys, cells)
   }
 }
 
 export function mergeTable(
   tables: Versions<Node>,
   mergeBlocks: MergeBlocks,
-  report: Report,
+  report: MergeLog,
 ): readonly Node[] {
   if (sameNode(tables.base, tables.theirs)) return tables.ours.children
   const merge = new TableMerge(tables)

@@ -2,9 +2,16 @@
 import { maxOf, minOf, pushAll } from '../arrays.ts'
 import { type MergeChildren, toBlocks } from './assemble.ts'
 import { isReshaped, sameContent } from '../attributes.ts'
-import { type Cluster, DisjointSets, isUnchanged, type Merged, nodesOf } from '../matching/clusters.ts'
-import { blockOf, type Conflict, CONTEXT_LENGTH, createConflict, describe, type Report } from './conflict.ts'
-import { createScript, type Hunk, sameHunk, type Script } from './hunks.ts'
+import { type Cluster, DisjointSets, isUnchanged, type MergedBlock, nodesOf } from '../matching/clusters.ts'
+import {
+  blockIdOfNode,
+  type Conflict,
+  CONTEXT_LENGTH,
+  createConflict,
+  describe,
+  type MergeLog,
+} from './conflict.ts'
+import { createScript, type Hunk, sameHunk, type ClusterHunks } from './hunks.ts'
 import {
   addTo,
   isImage,
@@ -19,10 +26,10 @@ import {
 } from '../node.ts'
 import { arePair, clash, includes } from './overlap.ts'
 import { render } from './render.ts'
-import { isBoundary, isBreak, print, splitTokens, type Token, wordsOf } from '../tokens.ts'
+import { isBoundary, isBreak, textOfTokens, splitTokens, type Token, wordRuns } from '../tokens.ts'
 
 /** A change of type, attributes or cells must clash with the removal of that block, so it becomes a hunk. */
-function shapeHunks({ base, kept }: Script, side: Side): Hunk[] {
+function shapeHunks({ base, kept }: ClusterHunks, side: Side): Hunk[] {
   return base.flatMap((token, from) => {
     const own = isBreak(token) && !kept[opposite(side)].has(token) ? kept[side].get(token) : undefined
     return own !== undefined && isReshaped(token.line.node, own.line.node)
@@ -32,7 +39,7 @@ function shapeHunks({ base, kept }: Script, side: Side): Hunk[] {
 }
 
 /** Whether a hunk is in a block whose text the other side may have moved, or where it may have put it. */
-function isInDoubt({ base, kept }: Script, { side, from, to, removed }: Hunk): boolean {
+function isInDoubt({ base, kept }: ClusterHunks, { side, from, to, removed }: Hunk): boolean {
   const isAtEnding = !base[to]?.text || !base[to + 1]?.text
   if (isAtEnding && kept[opposite(side)].get(base[from - 1])?.line.tokens.some(({ doubtful }) => doubtful))
     return true
@@ -41,7 +48,7 @@ function isInDoubt({ base, kept }: Script, { side, from, to, removed }: Hunk): b
 }
 
 /** Whether a deletion kept one of two equal characters, to which the other side gave different marks. */
-function confusesMarks({ base, kept }: Script, { side, from, to, inserted }: Hunk): boolean {
+function confusesMarks({ base, kept }: ClusterHunks, { side, from, to, inserted }: Hunk): boolean {
   if (inserted.length > 0) return false
   return [-1, 0].some((shift) => {
     const [a, b] = [from, to].map((edge) => kept[opposite(side)].get(base[edge + shift]))
@@ -51,7 +58,7 @@ function confusesMarks({ base, kept }: Script, { side, from, to, inserted }: Hun
 }
 
 /** Whether joined text would follow its new block into a month that nobody gave it. */
-function joinsRescheduled(cluster: Cluster, { kept }: Script, side: Side): boolean {
+function joinsRescheduled(cluster: Cluster, { kept }: ClusterHunks, side: Side): boolean {
   return cluster[side].some(({ tokens }) => {
     const start = tokens[0]?.base
     const months = kept[opposite(side)].get(start)?.line.node.attrs['months']
@@ -81,7 +88,7 @@ function areOneEdit(first: Hunk, second: Hunk, base: readonly Token[]): boolean 
 }
 
 /** Drops changes made twice, and groups the hunks that clash. */
-function classifyHunks(script: Script): { hunks: Hunk[]; groups: Hunk[][] } {
+function classifyHunks(script: ClusterHunks): { hunks: Hunk[]; groups: Hunk[][] } {
   const { ours: own, theirs: other } = script.hunks
   const ours = own.filter((hunk) => !other.some((outer) => includes(outer, hunk)))
   const theirs = other.filter((hunk) => !ours.some((outer) => includes(outer, hunk)))
@@ -107,9 +114,9 @@ function classifyHunks(script: Script): { hunks: Hunk[]; groups: Hunk[][] } {
  * A word that a side both removed and inserted was moved or misaligned. If the other side deleted or formatted it,
  * the inserted copy would undo that; an edit next to it has no certain place.
  */
-function retypesEditedWord({ base, hunks, kept }: Script, side: Side): boolean {
+function retypesEditedWord({ base, hunks, kept }: ClusterHunks, side: Side): boolean {
   const typedBy = (author: Side): Set<string> =>
-    new Set(hunks[author].flatMap(({ inserted }) => wordsOf(inserted).map(print)))
+    new Set(hunks[author].flatMap(({ inserted }) => wordRuns(inserted).map(textOfTokens)))
   const [own, other] = [typedBy(side), typedBy(opposite(side))]
   const isEdited = (token: Token): boolean =>
     !sameList(token.marks, kept[opposite(side)].get(token)?.marks ?? [])
@@ -119,13 +126,15 @@ function retypesEditedWord({ base, hunks, kept }: Script, side: Side): boolean {
       .flatMap(({ from, to }) => base.slice(Math.max(0, from - 1), to + 1)),
   )
   return hunks[side]
-    .flatMap(({ removed }) => wordsOf(removed))
-    .filter((word) => own.has(print(word)))
-    .some((word) => word.some((token) => touched.has(token) || (!other.has(print(word)) && isEdited(token))))
+    .flatMap(({ removed }) => wordRuns(removed))
+    .filter((word) => own.has(textOfTokens(word)))
+    .some((word) =>
+      word.some((token) => touched.has(token) || (!other.has(textOfTokens(word)) && isEdited(token))),
+    )
 }
 
 function textConflict(
-  { base }: Script,
+  { base }: ClusterHunks,
   group: readonly Hunk[],
   merged: Node[],
   alternative: Node[],
@@ -140,19 +149,21 @@ function textConflict(
   const versions = { base: version(null), ours: version('ours'), theirs: version('theirs') }
   const affected = merged.find((node) => !alternative.some((other) => sameNode(node, other)))
   const details = {
-    ...mapVersions(versions, (tokens) => (from === 0 ? print(tokens).replace(/^\n/u, '') : print(tokens))),
-    block: blockOf(affected ?? merged[0]),
+    ...mapVersions(versions, (tokens) =>
+      from === 0 ? textOfTokens(tokens).replace(/^\n/u, '') : textOfTokens(tokens),
+    ),
+    block: blockIdOfNode(affected ?? merged[0]),
     before:
-      print(base.slice(Math.max(0, from - CONTEXT_LENGTH), from))
+      textOfTokens(base.slice(Math.max(0, from - CONTEXT_LENGTH), from))
         .split('\n')
         .at(-1) ?? '',
-    after: print(base.slice(to, to + CONTEXT_LENGTH)).split('\n')[0] ?? '',
+    after: textOfTokens(base.slice(to, to + CONTEXT_LENGTH)).split('\n')[0] ?? '',
   }
   return createConflict({ kind: 'text', ...details }, merged, alternative)
 }
 
 /** Whether edits that met formed a figure or word that is in neither version. */
-function inventsToken(cluster: Cluster, blocks: readonly Merged[]): boolean {
+function inventsToken(cluster: Cluster, blocks: readonly MergedBlock[]): boolean {
   const written = new Set(
     [...cluster.ours, ...cluster.theirs].flatMap(({ tokens }) => tokens.map(({ text }) => text)),
   )
@@ -160,7 +171,10 @@ function inventsToken(cluster: Cluster, blocks: readonly Merged[]): boolean {
 }
 
 /** Null when in doubt. */
-function mergeHunks(cluster: Cluster, mergeChildren: MergeChildren): (Report & { blocks: Merged[] }) | null {
+function mergeHunks(
+  cluster: Cluster,
+  mergeChildren: MergeChildren,
+): (MergeLog & { blocks: MergedBlock[] }) | null {
   const script = createScript(cluster)
   if (script === null || SIDES.some((side) => joinsRescheduled(cluster, script, side))) return null
   if (SIDES.some((side) => retypesEditedWord(script, side))) return null
@@ -168,13 +182,13 @@ function mergeHunks(cluster: Cluster, mergeChildren: MergeChildren): (Report & {
   if (hunks.some((hunk) => isInDoubt(script, hunk) || confusesMarks(script, hunk))) return null
   const contested = new Set(groups.flat())
   const accepted = hunks.filter((hunk) => hunk.side === 'theirs' || !contested.has(hunk))
-  const build = (chosen: readonly Hunk[], report: Report): Merged[] | null => {
+  const build = (chosen: readonly Hunk[], report: MergeLog): MergedBlock[] | null => {
     const rendered = render(script, chosen)
     const blocks = rendered && toBlocks(script, rendered, mergeChildren, report)
     if (blocks?.some(({ node }) => isImage(node) && node.runs.length > 0)) return null
     return blocks === null || inventsToken(cluster, blocks) ? null : blocks
   }
-  const report: Report = { conflicts: [] }
+  const report: MergeLog = { conflicts: [] }
   const blocks = build(accepted, report)
   if (blocks === null) return null
   for (const group of groups) {
@@ -196,16 +210,20 @@ export function clusterConflict(cluster: Cluster): Conflict {
   return createConflict({ kind, ...mapVersions(nodes, describe) }, nodes.theirs, nodes.ours)
 }
 
-const differs = (a: readonly Merged[], b: readonly Merged[]): boolean =>
+const differs = (a: readonly MergedBlock[], b: readonly MergedBlock[]): boolean =>
   !sameList(nodesOf(a), nodesOf(b), sameContent)
 
 /** Keeps their blocks, and reports ours as one conflict. */
-export function keepTheirs(cluster: Cluster, report: Report): Merged[] {
+export function keepTheirs(cluster: Cluster, report: MergeLog): MergedBlock[] {
   if (differs(cluster.theirs, cluster.ours)) report.conflicts.push(clusterConflict(cluster))
   return cluster.theirs
 }
 
-export function mergeCluster(cluster: Cluster, mergeChildren: MergeChildren, report: Report): Merged[] {
+export function mergeCluster(
+  cluster: Cluster,
+  mergeChildren: MergeChildren,
+  report: MergeLog,
+): MergedBlock[] {
   if (isUnchanged(cluster, 'ours')) return cluster.theirs
   const hasChildren = cluster.base.some(({ node }) => node.children.length > 0)
   if (isUnchanged(cluster, 'theirs') && !hasChildren) return cluster.ours

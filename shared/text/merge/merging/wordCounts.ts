@@ -3,16 +3,16 @@
  * result once if both sides kept it, and not at all if one deleted it.
  */
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import type { Outcome } from './arrange.ts'
+import type { ClusterResult } from './arrange.ts'
 import { type Cluster, isUnchanged, nodesOf } from '../matching/clusters.ts'
 import type { Conflict } from './conflict.ts'
 import { at, type Node, ownText, SIDES } from '../node.ts'
-import { baseLineOf, type Line, print, splitNode, wordsOf } from '../tokens.ts'
-import { replacedBy, survivorsOf } from '../matching/transfers.ts'
-import { valuesIn } from '../matching/values.ts'
+import { baseLineOf, type TokenLine, textOfTokens, splitNode, wordRuns } from '../tokens.ts'
+import { overtypedTokens, survivorsOf } from '../matching/transfers.ts'
+import { valueTokens } from '../matching/values.ts'
 
 const wordsIn = memoizeWeak((node: Node): string[] =>
-  wordsOf(splitNode(node).map((text) => ({ text }))).map((word) => word.map(({ text }) => text).join('')),
+  wordRuns(splitNode(node).map((text) => ({ text }))).map((word) => word.map(({ text }) => text).join('')),
 )
 
 function countWords(nodes: readonly Node[]): Map<string, number> {
@@ -28,33 +28,36 @@ function changedWords({ patch }: Conflict): string[] {
 }
 
 /** The words that a side replaced or left in their block, and typed anew in another, or typed there as a value. They did not move. */
-function quotedWords(base: readonly Line[], side: readonly Line[]): string[] {
-  const [replaced, kept] = [replacedBy(side), survivorsOf(side)]
-  const values = new Set(side.flatMap((line) => [...valuesIn(line)]))
+function quotedWords(base: readonly TokenLine[], side: readonly TokenLine[]): string[] {
+  const [replaced, kept] = [overtypedTokens(side), survivorsOf(side)]
+  const values = new Set(side.flatMap((line) => [...valueTokens(line)]))
   const typed = Map.groupBy(
     side
-      .flatMap(({ tokens }) => wordsOf(tokens))
+      .flatMap(({ tokens }) => wordRuns(tokens))
       .filter((word) => word.every((token) => token.base === null)),
-    print,
+    textOfTokens,
   )
   return base.flatMap((line) =>
-    wordsOf(line.tokens)
+    wordRuns(line.tokens)
       .filter((word) => {
         const stayed = word.every((token) => replaced.has(token) || kept.has(token))
         return typed
-          .get(print(word))
+          .get(textOfTokens(word))
           ?.some((copy) => baseLineOf(at(copy, 0).line) !== line && (stayed || values.has(at(copy, 0))))
       })
-      .map(print),
+      .map(textOfTokens),
   )
 }
 
 /** For each word that the merge, or the choice of a conflict, would lose, repeat or bring back: the lines that have it. */
-export function findMisaligned(outcomes: readonly Outcome[], conflicts: readonly Conflict[]): Line[][] {
+export function findMisaligned(
+  outcomes: readonly ClusterResult[],
+  conflicts: readonly Conflict[],
+): TokenLine[][] {
   const changes = outcomes.map(({ cluster }) => SIDES.filter((side) => !isUnchanged(cluster, side)).length)
   if (!changes.includes(2)) return []
   const changed = outcomes.filter((_, index) => changes[index] !== 0)
-  const linesOf = (version: keyof Cluster): Line[] => changed.flatMap(({ cluster }) => cluster[version])
+  const linesOf = (version: keyof Cluster): TokenLine[] => changed.flatMap(({ cluster }) => cluster[version])
   const base = countWords(nodesOf(linesOf('base')))
   const inOurs = countWords(nodesOf(linesOf('ours')))
   const inTheirs = countWords(nodesOf(linesOf('theirs')))

@@ -9,9 +9,9 @@ import type { FieldName } from '#shared/plan/fields/fields.ts'
 import type { Amount, Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { isFixAttribute } from '#shared/text/roots.ts'
 import {
-  type Attributes,
-  type Figure,
-  type Key,
+  type StoredAttributes,
+  type CorrectedFigure,
+  type CorrectedKey,
   parse,
   type StoredField,
   storedFields,
@@ -19,7 +19,7 @@ import {
 } from './stored.ts'
 import { likeliest, placesOf, type Said, traceOf, tracesLeft, wasOf } from './traces.ts'
 
-const FIELDS: Record<Key, FieldName> = {
+const FIELDS: Record<CorrectedKey, FieldName> = {
   deadline: 'due',
   months: 'due',
   part: 'due',
@@ -30,7 +30,7 @@ const FIELDS: Record<Key, FieldName> = {
 }
 
 /** A block that changed its kind may have kept corrections that it cannot use. */
-const fits = (key: Key, entry: Said): boolean =>
+const fits = (key: CorrectedKey, entry: Said): boolean =>
   'metric' in entry ? key === 'deadline' || key === 'owners' : key !== 'deadline'
 
 /** A sum without a comparator keeps the text's (约, 不超过), and one that kept a rate's figure is still a rate. */
@@ -46,17 +46,17 @@ function valuesOf({ values }: StoredField, said?: Said): CorrectedValues {
   return amount ? { amount: amountOf(amount, said?.amount ?? null) } : (values as CorrectedValues)
 }
 
-const figureValues = (figure: Figure): CorrectedValues =>
+const figureValues = (figure: CorrectedFigure): CorrectedValues =>
   Object.fromEntries(
     CORRECTED_KEYS.target.flatMap((key) => Object.entries(figure).filter(([own]) => own === key)),
   )
 
 /** A value that no goal takes has the comparator and the unit that it was said with. */
-const wholeFigure = (figure: Figure): CorrectedValues =>
+const wholeFigure = (figure: CorrectedFigure): CorrectedValues =>
   figureValues(figure.value === undefined ? figure : { ...figure.was, ...figure })
 
 /** A block's corrections. `said` are its goals, or its item, as its words give them. */
-export function readCorrections(attributes: Attributes, said: readonly Said[]): Correction[] {
+export function readCorrections(attributes: StoredAttributes, said: readonly Said[]): Correction[] {
   const [first = {}] = said
   const figures = storedFigures(attributes)
   const places = placesOf(
@@ -78,13 +78,13 @@ export function readCorrections(attributes: Attributes, said: readonly Said[]): 
   ]
 }
 
-const hasFigure = (goal: Said, figure: Figure): boolean =>
+const hasFigure = (goal: Said, figure: CorrectedFigure): boolean =>
   Object.entries(figureValues(figure)).every(([key, value]) => goal[key as keyof Said] === value)
 
 const hasOwn = (goal: Goal): boolean => isCorrected(goal, 'target')
 
 /** Each has the goal that it fits best, among those without a corrected figure. */
-function lapsedFigures(attributes: Attributes, goals: readonly Goal[]): Correction[] {
+function lapsedFigures(attributes: StoredAttributes, goals: readonly Goal[]): Correction[] {
   const standing = goals.filter(hasOwn)
   const free = goals.flatMap((goal, at) => (hasOwn(goal) ? [] : at))
   return storedFigures(attributes).flatMap(({ attribute, figure }): Correction | [] => {
@@ -102,7 +102,7 @@ function lapsedFigures(attributes: Attributes, goals: readonly Goal[]): Correcti
 
 /** The corrections that a block's rows lack, one for each field or figure. One that the words now agree with is none. */
 export function lapsedCorrections(
-  attributes: Attributes,
+  attributes: StoredAttributes,
   rows: readonly (Goal | MonthlyItem)[],
 ): Correction[] {
   const [first] = rows
@@ -127,7 +127,7 @@ export function lapsedCorrections(
 }
 
 /** The attributes of the corrections that hold, each about the words as they are now. */
-function standingAttributes(attributes: Attributes, said: readonly Said[]): Record<string, string> {
+function standingAttributes(attributes: StoredAttributes, said: readonly Said[]): Record<string, string> {
   const standing: Record<string, string> = {}
   for (const field of storedFields(attributes)) {
     const left = tracesLeft(field, said)
@@ -149,7 +149,10 @@ function standingAttributes(attributes: Attributes, said: readonly Said[]): Reco
 }
 
 /** New values for the attributes that keep words which the text has lost. The block reads the same with them. */
-export function reducedAttributes(attributes: Attributes, said: readonly Said[]): Record<string, string> {
+export function reducedAttributes(
+  attributes: StoredAttributes,
+  said: readonly Said[],
+): Record<string, string> {
   const standing = standingAttributes(attributes, said)
   const reduced = Object.keys(attributes).filter(
     (name) =>

@@ -1,13 +1,17 @@
 import type { Correction } from '#shared/plan/decisions/correction.ts'
-import { type Step, upgrade } from '../../step.ts'
+import { type UpgradeStep, upgrade } from '../../step.ts'
 import { readCorrections } from './corrections.ts'
-import type { Attributes } from './stored.ts'
+import type { StoredAttributes } from './stored.ts'
 import type { Said } from './traces.ts'
 
 /** A goal or item block: its attributes, its entries as its words give them, and what overrides those. */
-export type CorrectedBlock = { attributes: Attributes; said: readonly Said[]; corrections: Correction[] }
+export type CorrectedBlock = {
+  attributes: StoredAttributes
+  said: readonly Said[]
+  corrections: Correction[]
+}
 
-export const CORRECTION_UPGRADES: readonly Step<CorrectedBlock>[] = [
+export const CORRECTION_UPGRADES: readonly UpgradeStep<CorrectedBlock>[] = [
   {
     name: 'corrections in attributes',
     writtenUpTo: '0.9',
@@ -18,5 +22,5 @@ export const CORRECTION_UPGRADES: readonly Step<CorrectedBlock>[] = [
   },
 ]
 
-export const storedCorrections = (attributes: Attributes, said: readonly Said[] = []): Correction[] =>
+export const storedCorrections = (attributes: StoredAttributes, said: readonly Said[] = []): Correction[] =>
   upgrade(CORRECTION_UPGRADES, { attributes, said, corrections: [] }).corrections

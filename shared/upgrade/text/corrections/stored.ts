@@ -10,7 +10,7 @@ const FIGURE = {
   unit: z.string().max(20).nullable(),
 }
 
-const Figure = z
+const CorrectedFigure = z
   .object({
     ...FIGURE,
     /** `metric` tells goals with the same figure apart, and `among` counts them if there were several. */
@@ -18,13 +18,13 @@ const Figure = z
     slot: z.int(),
   })
   .partial()
-export type Figure = z.infer<typeof Figure>
+export type CorrectedFigure = z.infer<typeof CorrectedFigure>
 
 const Words = z.array(z.string().max(60)).max(20)
 
 const Stored = z
   .object({
-    figures: z.array(Figure).max(FIGURE_ATTRIBUTES.length),
+    figures: z.array(CorrectedFigure).max(FIGURE_ATTRIBUTES.length),
     deadline: Deadline.nullable(),
     owners: Words,
     months: z.array(Month).max(12),
@@ -46,10 +46,15 @@ const Stored = z
   .partial()
 type Stored = z.infer<typeof Stored>
 
-export type Key = (typeof FIELD_ATTRIBUTES)[keyof typeof FIELD_ATTRIBUTES]
-export type Attributes = Readonly<Record<string, unknown>>
-export type StoredField = { attribute: string; key: Key; values: Pick<Stored, Key>; was: string[] }
-export type StoredFigure = { attribute: string; figure: Figure }
+export type CorrectedKey = (typeof FIELD_ATTRIBUTES)[keyof typeof FIELD_ATTRIBUTES]
+export type StoredAttributes = Readonly<Record<string, unknown>>
+export type StoredField = {
+  attribute: string
+  key: CorrectedKey
+  values: Pick<Stored, CorrectedKey>
+  was: string[]
+}
+export type StoredFigure = { attribute: string; figure: CorrectedFigure }
 
 /** What cannot be read corrects nothing. */
 export function parse(json: unknown): Stored {
@@ -61,13 +66,13 @@ export function parse(json: unknown): Stored {
   }
 }
 
-export const storedFields = (attributes: Attributes): StoredField[] =>
+export const storedFields = (attributes: StoredAttributes): StoredField[] =>
   Object.entries(FIELD_ATTRIBUTES).flatMap(([attribute, key]) => {
     const { [key]: value, was } = parse(attributes[attribute])
     return value === undefined ? [] : { attribute, key, values: { [key]: value }, was: was?.[key] ?? [] }
   })
 
-export const storedFigures = (attributes: Attributes): StoredFigure[] =>
+export const storedFigures = (attributes: StoredAttributes): StoredFigure[] =>
   FIGURE_ATTRIBUTES.flatMap((attribute) =>
     (parse(attributes[attribute]).figures ?? []).map((figure) => ({ attribute, figure })),
   )

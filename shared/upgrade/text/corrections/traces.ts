@@ -1,12 +1,12 @@
 /** Finds the words that a correction is about, whatever was edited around them. `said` are a block's uncorrected entries. */
 import type { CorrectedValues } from '#shared/plan/decisions/correction.ts'
-import type { Figure, Key, StoredField } from './stored.ts'
+import type { CorrectedFigure, CorrectedKey, StoredField } from './stored.ts'
 
 export type Said = CorrectedValues & { metric?: string }
-type Was = NonNullable<Figure['was']>
+type Was = NonNullable<CorrectedFigure['was']>
 
 /** What a text says of one value, in a form that can be compared. */
-export function traceOf(key: Key, said: Said | StoredField['values']): string[] {
+export function traceOf(key: CorrectedKey, said: Said | StoredField['values']): string[] {
   switch (key) {
     case 'deadline':
       return said.deadline ? [`${said.deadline.month ?? ''} ${said.deadline.part ?? ''}`] : []
@@ -64,7 +64,7 @@ export function likeliest(
  * The goal of each corrected figure, or -1. One that names its goal goes first, then one that nearly does, then the
  * first with the same figure, unless one of several such goals is gone. Figures that the text did not give come last.
  */
-export function placesOf(figures: readonly Figure[], goals: readonly Said[]): number[] {
+export function placesOf(figures: readonly CorrectedFigure[], goals: readonly Said[]): number[] {
   const places = figures.map(() => -1)
   const alike = Map.groupBy(goals.entries(), ([, goal]) => figureOf(goal))
   const pass = (find: (was: Was, free: number[], all: number) => number | undefined): void => {

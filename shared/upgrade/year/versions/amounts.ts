@@ -1,9 +1,9 @@
 /** How readings up to 7 searched a clause for money. Closed years depend on its mistakes too, so it must not change. */
-import { NUMBER, times, valueOf } from '#shared/plan/numbering/numerals.ts'
+import { NUMBER, times, numeralValue } from '#shared/plan/numbering/numerals.ts'
 import { type Amount, ceilingOf, type MonthlyItem } from '#shared/plan/plan.ts'
 import { pattern, toSimplified, withFlags, words } from '#shared/reading/reader/text.ts'
 import { englishValue, partialDoubt, SPELLED_NUMBER } from '#shared/reading/reader/values.ts'
-import type { Line } from '#shared/plugins/year/progress/baseline/lines.ts'
+import type { BaselineLine } from '#shared/plugins/year/progress/baseline/lines.ts'
 import { WHOLE_NAMES } from '../../readings.ts'
 
 const CODES = words`RMB CNY USD HKD EUR GBP AUD CAD NZD SGD TWD JPY CHF INR`
@@ -26,7 +26,7 @@ const PER_OCCURRENCE = /每[次期场場]|[/／][次期场場]|\beach time/iu
 const clausesOf = (text: string): string[] => text.split(/[，。；;（(]|,(?!\d{3})/u)
 
 const numberOf = (written = ''): number | null =>
-  /[a-z\s]/iu.test(written) ? englishValue(written) : valueOf(written)
+  /[a-z\s]/iu.test(written) ? englishValue(written) : numeralValue(written)
 
 /** Of a range, only its last number. */
 function firstAmount(text: string): Amount | null {
@@ -39,7 +39,7 @@ function firstAmount(text: string): Amount | null {
   const written = sign ?? text.slice(end - name.length, end)
   const yuan = HAN.test(text) || /[¥￥]/u.test(written) ? '元' : 'yuan'
   const unit = /^(?:[¥￥元]|yuan|RMB|CNY)$/iu.test(written) ? yuan : written
-  return { comparator: '=', value: times(figure, valueOf(`一${scale}`) ?? 1), valueMax: null, unit }
+  return { comparator: '=', value: times(figure, numeralValue(`一${scale}`) ?? 1), valueMax: null, unit }
 }
 
 /** Whether the first amount lost its dash (600010000元) or is unclear (€1.500). */
@@ -79,8 +79,8 @@ const SECTION_TOTAL = /[合共总總][计計]|\btotal\b/iu
 const INCOME = /收入|income/iu
 
 /** Years that 0.5 or earlier adopted keep the total that their release found. */
-export function releasedStated(lines: readonly Line[], reading: number): Amount | null {
-  const totals = (pattern: RegExp, among: readonly Line[]): Amount[] =>
+export function releasedStated(lines: readonly BaselineLine[], reading: number): Amount | null {
+  const totals = (pattern: RegExp, among: readonly BaselineLine[]): Amount[] =>
     among
       .flatMap(({ text }) => clausesOf(text))
       .filter((clause) => pattern.test(clause) && !INCOME.test(clause))

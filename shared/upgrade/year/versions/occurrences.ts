@@ -4,7 +4,7 @@ import { repeatsOf } from '#shared/plan/calendar/repeats.ts'
 import { type MonthRange, parseMonth } from '#shared/plan/calendar/spans.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { carryKeys } from '#shared/plugins/year/progress/baseline/carryKeys.ts'
-import type { Line } from '#shared/plugins/year/progress/baseline/lines.ts'
+import type { BaselineLine } from '#shared/plugins/year/progress/baseline/lines.ts'
 import { keyed } from '#shared/plugins/year/progress/baseline/occurrences.ts'
 import { normalizeTime, releasedDatesIn } from '#shared/reading/reader/values.ts'
 import type { Occurrence } from '#shared/record/progress/baseline.ts'
@@ -27,7 +27,7 @@ function releasedDays(cell: string): string | null {
 }
 
 /** Gives an item the day in its table row, which plans that older versions adopted do not record. */
-export function rowDater(lines: readonly Line[]): (item: MonthlyItem) => MonthlyItem {
+export function rowDater(lines: readonly BaselineLine[]): (item: MonthlyItem) => MonthlyItem {
   const times = new Map(
     lines.flatMap((line) => {
       const cells = line.type === 'row' ? line.cells : []

@@ -1,9 +1,9 @@
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { Line } from '#shared/plugins/year/progress/baseline/lines.ts'
+import type { BaselineLine } from '#shared/plugins/year/progress/baseline/lines.ts'
 import { reviewRange } from '#shared/reading/reader/lines.ts'
 
 /** The blocks that review past work before the plan starts. */
-export function reviewedIn(lines: readonly Line[]): BlockId[] {
+export function reviewedIn(lines: readonly BaselineLine[]): BlockId[] {
   const range = reviewRange(
     lines.map(({ type, text, section }) => ({
       text: type === 'row' ? '' : text,

@@ -4,14 +4,14 @@ import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { ceilingOf } from '#shared/plan/plan.ts'
 import { budgetsOf } from '#shared/plugins/year/progress/baseline/budget.ts'
 import { type AdoptedVersion, rangeOf, readVersion } from '#shared/plugins/year/progress/baseline/build.ts'
-import { type Line, linesOf } from '#shared/plugins/year/progress/baseline/lines.ts'
+import { type BaselineLine, baselineLinesOf } from '#shared/plugins/year/progress/baseline/lines.ts'
 import { isTitleOf } from '#shared/plugins/year/progress/baseline/measures.ts'
 import { withKeysOf } from '#shared/plugins/year/progress/baseline/occurrences.ts'
 import { statedTotal } from '#shared/reading/reader/sums.ts'
 import { type Baseline, READING } from '#shared/record/progress/baseline.ts'
 import { isReleased, withCurrentBudgets } from '../../budgets/reread.ts'
 import { STRICT_BOUNDS, WHOLE_NAMES, WHOLE_VALUES } from '../../readings.ts'
-import type { Step } from '../../step.ts'
+import type { UpgradeStep } from '../../step.ts'
 import { releasedBudget, releasedStated } from './amounts.ts'
 import { releasedOccurrences, rowDater } from './occurrences.ts'
 import { reviewedIn } from './review.ts'
@@ -46,7 +46,7 @@ function withReview(read: ReadVersion): ReadVersion {
   const { version, index, root, reading } = read
   const { frozen } = version
   const review =
-    isOld(version) && reading >= WHOLE_NAMES && !frozen.plan.review ? reviewedIn(linesOf(frozen)) : []
+    isOld(version) && reading >= WHOLE_NAMES && !frozen.plan.review ? reviewedIn(baselineLinesOf(frozen)) : []
   if (review.length === 0) return read
   return versionToUpgrade(
     reading,
@@ -62,7 +62,7 @@ function withReleasedOccurrences({ version: { frozen }, root, reading, baseline 
   // Keys were made in a year that only the schedule's own blocks decided.
   const monthly = plan.monthly.filter(({ source }) => source === 'block')
   const keyRange = rangeOf({ ...plan, monthly }, root.recordedAs ?? root.adoptedOn)
-  const [rangeFor, dated] = [itemRanges(plan.monthly, range), rowDater(linesOf(frozen))]
+  const [rangeFor, dated] = [itemRanges(plan.monthly, range), rowDater(baselineLinesOf(frozen))]
   const items = baseline.items.map((row, at) => {
     const item = plan.monthly[at] ?? row
     const current = releasedOccurrences(dated(item), row.key, rangeFor(item), reading)
@@ -75,9 +75,9 @@ function withReleasedOccurrences({ version: { frozen }, root, reading, baseline 
   return { ...baseline, items }
 }
 
-function unreviewedLines({ frozen }: AdoptedVersion): Line[] {
+function unreviewedLines({ frozen }: AdoptedVersion): BaselineLine[] {
   const reviewed = new Set(frozen.plan.review)
-  return linesOf(frozen).filter(({ block }) => !reviewed.has(block))
+  return baselineLinesOf(frozen).filter(({ block }) => !reviewed.has(block))
 }
 
 function withBudgetsFromWords({ version, baseline }: ReadVersion): Baseline {
@@ -153,7 +153,7 @@ function withoutStrictBounds(read: ReadVersion): ReadVersion {
 }
 
 /** From today's rows of one frozen text to those that its year has had. */
-export const VERSION_UPGRADES: readonly Step<ReadVersion>[] = [
+export const VERSION_UPGRADES: readonly UpgradeStep<ReadVersion>[] = [
   { name: 'a review of past work is found in the text', writtenUpTo: '0.3', up: withReview },
   {
     name: 'occurrences keep their days and keys',

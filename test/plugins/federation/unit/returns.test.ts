@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { overviewTables } from '../../../../server/plugins/federation/overviewTables.ts'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
-import type { PlanEventBody } from '#shared/record/subjects.ts'
+import type { SubjectEventBody } from '#shared/record/subjects.ts'
 import { PlanCreated } from '#shared/wire/api.ts'
 import { federationApi } from '#shared/plugins/federation/routes/federation.ts'
 import { adopt, post } from '../../../harness/adoption.ts'
@@ -120,7 +120,7 @@ test('the federation is told of hidden rows, removed criteria and a review that 
     totals: { reviews: { own: 50, copied: null } },
     progress: { scores: { rows: [{ reviewer: '区总工会', reasons: { review: '缺记录' } }] } },
   })
-  const edits: PlanEventBody[] = [
+  const edits: SubjectEventBody[] = [
     { kind: 'criterion-changed', row: first, removed: true },
     { kind: 'score-explained', row: first, reviewReason: '无' },
     { kind: 'review-explained', reasons: [{ row: first, reason: '无' }] },

@@ -19,7 +19,7 @@ import {
   DATA,
   PROGRAMS,
   SETTINGS,
-  UNIT,
+  SYSTEMD_UNIT,
 } from '../../../../server/plugins/hosting/places.ts'
 import { SCHOOL_YEAR } from '../../../fixtures/plans.ts'
 import { canInstall, DebianServer } from '../../../harness/hosting/debianServer.ts'
@@ -61,7 +61,7 @@ describe.skipIf(!canInstall)('gongni install', () => {
     const output = await server.must('sh', '-c', 'umask 077 && exec "$@"', 'sh', gongni, ...INSTALL)
     rmSync(dirname(gongni), { recursive: true })
 
-    expect(await server.run('systemd-analyze', 'verify', UNIT)).toEqual({ code: 0, out: '', err: '' })
+    expect(await server.run('systemd-analyze', 'verify', SYSTEMD_UNIT)).toEqual({ code: 0, out: '', err: '' })
     expect(
       await server.must(
         'ps',
@@ -124,7 +124,7 @@ describe.skipIf(!canInstall)('gongni install', () => {
 
     await server.must('gongni', 'install', '--undo', '--yes')
     expect(readFileSync(CADDYFILE, 'utf8')).toBe(caddyfile)
-    expect([UNIT, COMMAND, PROGRAMS].filter((path) => existsSync(path))).toEqual([])
+    expect([SYSTEMD_UNIT, COMMAND, PROGRAMS].filter((path) => existsSync(path))).toEqual([])
     await expect(fetch('http://127.0.0.1:8440/healthz')).rejects.toThrow('fetch failed')
     await server.must(await unpackDownload(), ...INSTALL)
     expect(await server.must('gongni', 'export', plan, '--to', 'md', '-o', '-')).toContain('教工书画展')
@@ -145,7 +145,7 @@ describe.skipIf(!canInstall)('gongni install', () => {
     )
     rmSync(join(gongni, '../../../..'), { recursive: true })
     expect(await server.must('find', PROGRAMS, '-mindepth', '2', '-type', 'l')).toBe('')
-    expect(await server.run('systemd-analyze', 'verify', UNIT)).toEqual({ code: 0, out: '', err: '' })
+    expect(await server.run('systemd-analyze', 'verify', SYSTEMD_UNIT)).toEqual({ code: 0, out: '', err: '' })
 
     const chair = await foundBy(output)
     const plan = await chair.createPlan(SCHOOL_YEAR)
@@ -218,7 +218,7 @@ describe.skipIf(!canInstall)('gongni install', () => {
     await expectRefusal('missing.pem')
     writeFileSync('/usr/local/sbin/caddy', '#!/bin/sh\nexit 127\n', { mode: 0o755 })
     await expectRefusal('apt-get install caddy')
-    writeFileSync(UNIT, '[Service]\nExecStart=/opt/gongni/start\n')
+    writeFileSync(SYSTEMD_UNIT, '[Service]\nExecStart=/opt/gongni/start\n')
     await expectRefusal('was not written by gongni install')
     await server.expectNoChange(1, 'was not written by gongni install', gongni, 'install', '--undo', '--yes')
   })
@@ -257,7 +257,7 @@ describe.skipIf(!canInstall)('gongni install', () => {
       await server.killBefore(call, gongni, ...INSTALL)
       await server.must(gongni, 'install', '--undo', '--yes')
       expect(readFileSync(CADDYFILE, 'utf8')).toBe(caddyfile)
-      expect([UNIT, COMMAND, PROGRAMS].filter((path) => existsSync(path))).toEqual([])
+      expect([SYSTEMD_UNIT, COMMAND, PROGRAMS].filter((path) => existsSync(path))).toEqual([])
       await foundBy(await server.must(gongni, ...INSTALL))
     },
   )

@@ -2,7 +2,7 @@ import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { addSite } from '../../../../server/plugins/hosting/caddyConfig.ts'
-import { linesFor, withLines, withoutLines } from '../../../../server/plugins/hosting/caddyfile.ts'
+import { linesFor, withLines, withoutCaddyfileLines } from '../../../../server/plugins/hosting/caddyfile.ts'
 import { tempFolder } from '../../../harness/tempFolder.ts'
 import { hasProgram } from '../../../system.ts'
 
@@ -17,14 +17,14 @@ const add = (text: string, folder = tempFolder()): string =>
 
 test('options that somebody has added to our block outlast an upgrade and undoing', () => {
   const edited = withLines(SCHOOL, linesFor(SITE)).replace('{\n', '{\n\temail it@example.org\n')
-  const upgraded = withLines(withoutLines(edited), linesFor({ ...SITE, port: 8500 }))
+  const upgraded = withLines(withoutCaddyfileLines(edited), linesFor({ ...SITE, port: 8500 }))
   expect(upgraded.match(/127\.0\.0\.1:\d+/g)).toEqual(['127.0.0.1:8500'])
-  expect(withoutLines(upgraded)).toBe(`{\n\temail it@example.org\n}\n${SCHOOL}`)
+  expect(withoutCaddyfileLines(upgraded)).toBe(`{\n\temail it@example.org\n}\n${SCHOOL}`)
 })
 
 test('a mark that was deleted takes nobody’s lines with it', () => {
   const text = withLines(`{\n\tdebug\n}\n${SCHOOL}`, linesFor(SITE)).replace('\t# END gongni install\n', '')
-  expect(() => withoutLines(text)).toThrow('不成对')
+  expect(() => withoutCaddyfileLines(text)).toThrow('不成对')
 })
 
 describe.skipIf(process.platform !== 'linux' || !hasProgram('caddy'))('with Caddy', () => {
@@ -44,7 +44,7 @@ describe.skipIf(process.platform !== 'linux' || !hasProgram('caddy'))('with Cadd
     const text = add(theirs)
     expect(text).toContain('plan.example.org {')
     expect(add(text)).toBe(text)
-    expect(withoutLines(text)).toBe(theirs)
+    expect(withoutCaddyfileLines(text)).toBe(theirs)
   })
 
   test.each([

@@ -5,7 +5,7 @@ import {
   causeOf,
   refusalIn,
 } from '../../../../server/plugins/hosting/diagnosis.ts'
-import type { Answer, Sight } from '../../../../server/plugins/hosting/probe.ts'
+import type { ProbeResponse, Sight } from '../../../../server/plugins/hosting/probe.ts'
 
 const OURS = { status: 200, identity: 'installation epoch' }
 const REDIRECT = { status: 308, location: 'https://plan.example.org/api/server' }
@@ -13,7 +13,7 @@ const SILENT = { error: 'ABORT_ERR' }
 const REFUSED = { error: 'ECONNREFUSED' }
 const NO_CERTIFICATE = { error: 'EPROTO' }
 
-const at = (http: Answer, https: Answer): Sight['addresses'] => [
+const at = (http: ProbeResponse, https: ProbeResponse): Sight['addresses'] => [
   { address: '203.0.113.5', isOwn: false, http, https },
 ]
 

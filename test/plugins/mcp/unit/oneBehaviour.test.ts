@@ -6,9 +6,9 @@ import { z } from 'zod'
 import type { TypedPlanState } from '../../../../client/editor/readings/typedPlan.ts'
 import { suggest } from '../../../../server/features/operations/operationJobs.ts'
 import { applyOperations, type PlanDocument, readDocument } from '../../../../server/library/index.ts'
-import { stateOf } from '../../../../server/library/state.ts'
+import { documentStateOf } from '../../../../server/library/state.ts'
 import { planScope } from '../../../../server/store/record/journal.ts'
-import { docOf } from '../../../../server/store/text/apply.ts'
+import { docOfLog } from '../../../../server/store/text/apply.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { CommentFields } from '#shared/record/threads.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
@@ -65,8 +65,8 @@ function contentOf(doc: Y.Doc): object {
 const linesOf = (doc: Y.Doc): string[] => linesIn(readText(blocksOfDoc(doc)))
 
 function docOfDocument(document: PlanDocument): Y.Doc {
-  const { id, updates } = stateOf(document).stored
-  return docOf(id, updates)
+  const { id, updates } = documentStateOf(document).stored
+  return docOfLog(id, updates)
 }
 
 const requestsOf = (list: readonly Pair[]): OperationRequest[] => list.map(({ request }) => request)

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { type ProgressEvent, Rating, Status } from '#shared/record/progress/events.ts'
+import { type ProgressEvent, Rating, WorkStatus } from '#shared/record/progress/events.ts'
 import { rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
 import { baselineOf, eventId, userId, workKeys, YEAR_PLAN } from '../../../harness/progress.ts'
@@ -16,7 +16,7 @@ const Step = fc.record({
   isSentTwice: fc.boolean(),
   month: fc.integer({ min: 1, max: 9 }),
   work: fc.nat(WORK.length - 1),
-  status: maybe(fc.constantFrom(...Status.options)),
+  status: maybe(fc.constantFrom(...WorkStatus.options)),
   goal: fc.nat(3),
   value: maybe(fc.constantFrom(0, 1, 2, 3, 89, 90)),
   rating: maybe(fc.constantFrom(...Rating.options)),

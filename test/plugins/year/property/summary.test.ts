@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Status } from '#shared/record/progress/events.ts'
+import { WorkStatus } from '#shared/record/progress/events.ts'
 import { printedSentences } from '#shared/plugins/year/progress/sentence.ts'
 import { at } from '#shared/text/merge/node.ts'
 import { FIRST_SEED, sampled } from '../../../harness/cases.ts'
@@ -17,7 +17,7 @@ const phrase = fc
 
 const Report = fc.record({
   row: fc.nat(),
-  status: fc.constantFrom('done', 'done', ...Status.options),
+  status: fc.constantFrom('done', 'done', ...WorkStatus.options),
   value: fc.oneof(amount, fc.nat(5)),
   note: maybe(phrase),
   participants: maybe(amount),
@@ -98,7 +98,7 @@ const Choice = fc.record({
 })
 const Written = fc.record({
   row: fc.nat(),
-  status: fc.constantFrom('done', 'done', ...Status.options),
+  status: fc.constantFrom('done', 'done', ...WorkStatus.options),
   value: fc.nat(30),
   words: fc.constantFrom('none', 'note', 'sentence'),
 })

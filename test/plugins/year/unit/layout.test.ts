@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { isoDate } from '#shared/plan/calendar/days.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
-import { entriesOf, filterEntries } from '#shared/plugins/year/view/entries.ts'
+import { yearEntriesOf, filterEntries } from '#shared/plugins/year/view/entries.ts'
 import { LANES, layOutYear } from '#shared/plugins/year/view/layout.ts'
 import { isReadyToTick } from '#shared/plugins/year/view/readyToTick.ts'
 import { baselineOf, progressOf, reported, userId, workKeys, YEAR_PLAN } from '../../../harness/progress.ts'
 
-const layoutOf = (progress: Progress) => layOutYear(entriesOf(progress), progress.baseline.span)
+const layoutOf = (progress: Progress) => layOutYear(yearEntriesOf(progress), progress.baseline.span)
 
 const cellsOf = (progress: Progress): string =>
   layoutOf(progress)
@@ -80,7 +80,7 @@ test('filters follow the roster and include subsections', () => {
 4月举办棋赛（负责人：李文）。
 二、职工福利
 5月组织体检（负责人：王芳）。`)
-  const entries = entriesOf(progressOf(baseline, [], [{ id: userId(1), name: '王芳', role: 'member' }]))
+  const entries = yearEntriesOf(progressOf(baseline, [], [{ id: userId(1), name: '王芳', role: 'member' }]))
   const months = (owner: string, section = '') =>
     filterEntries(entries, baseline.sections, { owner, section }).flatMap(({ work }) => work?.item?.months)
   const sports = baseline.sections[0]?.block

@@ -1,19 +1,21 @@
 import { expect, test } from 'vitest'
 import { exclusionOf, EXCLUSIONS } from '#shared/reading/reader/goals/exclusions.ts'
-import { contextOf } from '#shared/reading/reader/goals/figureRule.ts'
-import { targetOf, TARGETS } from '#shared/reading/reader/goals/targets.ts'
+import { figureContextOf } from '#shared/reading/reader/goals/figureRule.ts'
+import { targetOf, TARGET_RULES } from '#shared/reading/reader/goals/targets.ts'
 import { figuresIn } from '#shared/reading/reader/values/figures.ts'
 import { goalsOf, planGoalsOf, planOf } from '../../../harness/reading.ts'
 
 test.each(EXCLUSIONS)('$name is the first rule to exclude $example', ({ name, example }) => {
-  expect(figuresIn(example).map((figure) => exclusionOf(contextOf(figure, example, '', false)))).toContain(
-    name,
-  )
+  expect(
+    figuresIn(example).map((figure) => exclusionOf(figureContextOf(figure, example, '', false))),
+  ).toContain(name)
   expect(goalsOf(example)).toEqual([])
 })
 
-test.each(TARGETS)('$name is the first rule to accept $example', ({ name, example }) => {
-  expect(figuresIn(example).map((figure) => targetOf(contextOf(figure, example, '', false)))).toEqual([name])
+test.each(TARGET_RULES)('$name is the first rule to accept $example', ({ name, example }) => {
+  expect(figuresIn(example).map((figure) => targetOf(figureContextOf(figure, example, '', false)))).toEqual([
+    name,
+  ])
   expect(goalsOf(example)).toHaveLength(1)
 })
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import type { Cell } from '#shared/reading/inputs/docx/cell.ts'
+import type { ImportedCell } from '#shared/reading/inputs/docx/cell.ts'
 import { blocksOfDocument } from '#shared/reading/inputs/textToBlocks.ts'
 import { TABLE } from '#shared/reading/reader/text/lines.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
@@ -9,11 +9,11 @@ import { writeBlocks } from '#shared/text/toDoc.ts'
 import { testId } from '../../../harness/ids.ts'
 import { planOf } from '../../../harness/reading.ts'
 
-const cell = (words: string, rows = 1, columns = 1): Cell => ({ words, rows, columns })
-const row = (...words: string[]): Cell[] => words.map((one) => cell(one))
+const cell = (words: string, rows = 1, columns = 1): ImportedCell => ({ words, rows, columns })
+const row = (...words: string[]): ImportedCell[] => words.map((one) => cell(one))
 
 /** The items of a table, after a round trip through a Yjs document. */
-function itemsOf(tables: Cell[][][]): string[] {
+function itemsOf(tables: ImportedCell[][][]): string[] {
   const { front, blocks } = blocksOfDocument({ text: TABLE, tables, marked: new Map() }, testId)
   const doc = new Y.Doc()
   writeBlocks(doc, front, blocks)

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Changes } from '#shared/writing/fields/rewrite.ts'
+import type { ChangedWords } from '#shared/writing/fields/rewrite.ts'
 import { entryIn } from '#shared/writing/fields/entry.ts'
 import { titleWordsOf } from '#shared/writing/fields/event.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
@@ -57,14 +57,14 @@ describe('[R18] a scheme for one event gives one item', () => {
   })
 })
 
-const set = (text: ReadText, changes: Changes): ReadText =>
+const set = (text: ReadText, changes: ChangedWords): ReadText =>
   written(text, { type: 'set', entry: entryWith(text, ''), changes })
 
 describe('the table edits the item of a scheme', () => {
   const owned = '2027年登山活动方案\n一、活动时间：4月17日\n二、负责人：周敏'
   const bare = '关于举办书法讲座的通知\n一、时间\n4月17日\n二、地点\n三楼'
 
-  test.each<[string, Changes, string, string]>([
+  test.each<[string, ChangedWords, string, string]>([
     [owned, { what: '健步走' }, '2027年健步走方案', '健步走|4月17日|周敏'],
     [owned, { due: '5月8日' }, '活动时间：5月8日', '登山活动|5月8日|周敏'],
     [owned, { due: '' }, '活动时间：—', '登山活动|周敏'],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Plan } from '#shared/plan/plan.ts'
-import type { Cell } from '#shared/reading/inputs/docx/cell.ts'
+import type { ImportedCell } from '#shared/reading/inputs/docx/cell.ts'
 import { blocksOfDocument } from '#shared/reading/inputs/textToBlocks.ts'
 import { TABLE } from '#shared/reading/reader/text/lines.ts'
 import { ownersInCell } from '#shared/reading/reader/phrases/people.ts'
@@ -8,7 +8,7 @@ import { readPlan } from '#shared/reading/reader/read.ts'
 import { testId } from '../../../harness/ids.ts'
 import { importOf } from '../../../harness/importing.ts'
 
-const cellOf = (written: string): Cell => {
+const cellOf = (written: string): ImportedCell => {
   const [, words = '', sign, count = 1] = /^(.*?)(?:([\^>])(\d))?$/su.exec(written) ?? []
   return { words, rows: sign === '^' ? Number(count) : 1, columns: sign === '>' ? Number(count) : 1 }
 }

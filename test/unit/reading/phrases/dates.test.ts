@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { printMonths, typedNumber } from '#shared/plan/numbering/numbering.ts'
-import { valueOf } from '#shared/plan/numbering/numerals.ts'
+import { numeralValue } from '#shared/plan/numbering/numerals.ts'
 import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
 import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
 
@@ -71,7 +71,7 @@ test.each([
   ['3.5', 3.5],
   ['万', null],
 ])('%s is a number', (text, value) => {
-  expect(valueOf(text)).toBe(value)
+  expect(numeralValue(text)).toBe(value)
 })
 
 test.each([

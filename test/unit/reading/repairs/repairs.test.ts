@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { type Line, splitLines } from '#shared/reading/reader/text/lines.ts'
+import { type SourceLine, splitLines } from '#shared/reading/reader/text/lines.ts'
 import { REPAIRS } from '#shared/reading/reader/repairs/repairs.ts'
 import { headingsOf, itemsOf, planOf } from '../../../harness/reading.ts'
 
-const textOf = (lines: readonly Line[]): string => lines.map(({ lead, text }) => lead + text).join('')
+const textOf = (lines: readonly SourceLine[]): string => lines.map(({ lead, text }) => lead + text).join('')
 
 test.each(REPAIRS)(
   '$name is the first repair to change its example, and keeps the text',

@@ -4,7 +4,7 @@ import { monthIndex } from '#shared/plan/calendar/days.ts'
 import { parseTime, spellTime, withMonth } from '#shared/reading/reader/values/time.ts'
 import { timesIn } from '#shared/reading/reader/phrases/times.ts'
 import { TIME_RULES } from '#shared/reading/reader/values/time/rules.ts'
-import { tokensOf } from '#shared/reading/reader/values/time/tokens.ts'
+import { timeTokensOf } from '#shared/reading/reader/values/time/tokens.ts'
 import { importOf } from '../../../harness/importing.ts'
 import { planOf } from '../../../harness/reading.ts'
 
@@ -14,9 +14,9 @@ const itemAt = (words: string) => planOf(`${SCHEDULE}三月：\n1、举办棋赛
 const datesOf = (text: string) => planOf(text).monthly.map(({ from, to }) => `${from} ${to}`)
 
 test.each(TIME_RULES)('$example is read by its own rule', (rule) => {
-  const tokens = tokensOf(rule.example, [rule], {})
+  const tokens = timeTokensOf(rule.example, [rule], {})
   expect(tokens).toHaveLength(1)
-  expect(tokensOf(rule.example, TIME_RULES, {})[0]).toEqual(tokens[0])
+  expect(timeTokensOf(rule.example, TIME_RULES, {})[0]).toEqual(tokens[0])
 })
 
 test.each([

@@ -4,7 +4,7 @@ import { joinWords } from '../../../../lib/joinWords.ts'
 import { FormDialog } from '../../../../ui/Dialog.tsx'
 import { Field } from '../../../../ui/Field.tsx'
 import { useDraft } from '../../../../ui/useDraft.ts'
-import { FigureField } from '../report/FigureField.tsx'
+import { FigureInput } from '../report/FigureInput.tsx'
 import { CountingChoice } from '../report/GoalFields.tsx'
 import type { ViewProps } from '../report/target.ts'
 import { listWords } from './messages.ts'
@@ -48,7 +48,7 @@ export function AddGoalDialog({ view: { journal }, onAdded, onClose }: Props) {
       <CountingChoice options={Counting.options} value={counting} onChange={kept.setter('counting')} />
       {hasFigure && (
         <div className="columns report-pair">
-          <FigureField required label={list.target} value={value} onChange={kept.setter('value')} />
+          <FigureInput required label={list.target} value={value} onChange={kept.setter('value')} />
           <Field label={list.unit} maxLength={MAX_UNIT_LENGTH} value={unit} onChange={kept.setter('unit')} />
         </div>
       )}

@@ -9,7 +9,7 @@ import { SelectField } from '../../../../ui/Select.tsx'
 import { useDraft } from '../../../../ui/useDraft.ts'
 import { monthOptions, monthSpan, nearestMonth } from '../page/months.ts'
 import { NoteLine, ResultFields } from '../report/DetailFields.tsx'
-import { type Changes, type ReportDraft, sendReport, wordsOf } from '../report/draft.ts'
+import { type ReportChanges, type ReportDraft, sendReport, typedReportWords } from '../report/draft.ts'
 import { SentenceField } from '../report/SentenceField.tsx'
 import type { ViewProps } from '../report/target.ts'
 import { useWords } from '../useWords.ts'
@@ -23,7 +23,7 @@ type Work = {
   section: string
   unplanned: boolean
   isDone: boolean
-  details: Changes
+  details: ReportChanges
 }
 
 /** Adds a row. Most are added afterwards, so it can be reported as done in the same step. */
@@ -44,12 +44,15 @@ export function AddWorkDialog({ view, onAdded, onClose }: Props) {
       isDone: true,
       details: {},
     },
-    words: (work) => joinWords(work.title, wordsOf(work.details)),
+    words: (work) => joinWords(work.title, typedReportWords(work.details)),
   })
   const { title, month, section, unplanned, isDone, details } = kept.value
   const close = kept.closing(onClose)
   const hasBegun = month <= day
-  const fields = { details, onChange: (change: Changes) => kept.setter('details')({ ...details, ...change }) }
+  const fields = {
+    details,
+    onChange: (change: ReportChanges) => kept.setter('details')({ ...details, ...change }),
+  }
   const span = monthSpan(month)
   const row = { title: title.trim(), kind: 'added' as const }
   const draft: ReportDraft = {

@@ -1,6 +1,6 @@
 import { canTick } from '#shared/plugins/year/progress/doneAsPlanned.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
-import type { Row } from '#shared/plugins/year/progress/rows.ts'
+import type { ProgressRow } from '#shared/plugins/year/progress/rows.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import { commonWords } from '../../../../i18n/common.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
@@ -9,8 +9,8 @@ import { today } from '../../../../lib/dates.ts'
 import { Button } from '../../../../ui/Button.tsx'
 import { useMe } from '../../../../ui/useMe.ts'
 import { NoteLine, ResultFields } from '../report/DetailFields.tsx'
-import type { Changes, ReportDraft } from '../report/draft.ts'
-import { FigureField } from '../report/FigureField.tsx'
+import type { ReportChanges, ReportDraft } from '../report/draft.ts'
+import { FigureInput } from '../report/FigureInput.tsx'
 import { GoalFields, lacksAnswer } from '../report/GoalFields.tsx'
 import { reportToEdit } from '../report/newReport.ts'
 import { SentenceField } from '../report/SentenceField.tsx'
@@ -20,9 +20,9 @@ import { listWords } from './messages.ts'
 type End = 'save' | 'discard'
 type Props = {
   progress: Progress
-  row: Row
+  row: ProgressRow
   draft: ReportDraft
-  onChange: (change: Changes) => void
+  onChange: (change: ReportChanges) => void
   onEnd: (how: End) => void
 }
 
@@ -35,7 +35,8 @@ const focusFirstField = (form: HTMLFormElement | null): void => {
 }
 
 /** A rate such as 每人300元 gives the row no `budget`, but money is spent on it too. */
-const hasBudget = ({ budget, item, goal }: Row): boolean => budget !== null || Boolean((item ?? goal)?.amount)
+const hasBudget = ({ budget, item, goal }: ProgressRow): boolean =>
+  budget !== null || Boolean((item ?? goal)?.amount)
 
 /** The fields that open under a row: what was done or a goal's result, what was spent, and the sentence that will be printed. */
 export function DetailsForm({ progress, row, draft, onChange, onEnd }: Props) {
@@ -46,7 +47,7 @@ export function DetailsForm({ progress, row, draft, onChange, onEnd }: Props) {
   const { goal, title } = row
   const { currency } = progress.baseline
   const spentField = hasBudget(row) && (
-    <FigureField
+    <FigureInput
       label={terms.column.spent}
       unit={currency}
       value={draft.spent}

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { MAX_TITLE_LENGTH, type RowEvent } from '#shared/record/progress/events.ts'
 import { formatWhenAsWritten } from '#shared/plugins/year/progress/format.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
-import type { Row } from '#shared/plugins/year/progress/rows.ts'
+import type { ProgressRow } from '#shared/plugins/year/progress/rows.ts'
 import { commonWords } from '../../../../i18n/common.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
 import { joinWords } from '../../../../lib/joinWords.ts'
@@ -18,12 +18,12 @@ import { listWords } from './messages.ts'
 export type RowDialogProps = {
   journal: Journal
   progress: Progress
-  row: Row
+  row: ProgressRow
   onChange: (event: RowEvent) => void
   onClose: () => void
 }
 
-export function RenameDialog({ journal, row, onChange, onClose }: RowDialogProps) {
+export function RenameRowDialog({ journal, row, onChange, onClose }: RowDialogProps) {
   const common = useMessages(commonWords)
   const list = useMessages(listWords)
   const kept = useDraft(journal, {

@@ -1,6 +1,6 @@
 import { canTick } from '#shared/plugins/year/progress/doneAsPlanned.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
-import type { Row, RowKind } from '#shared/plugins/year/progress/rows.ts'
+import type { ProgressRow, RowKind } from '#shared/plugins/year/progress/rows.ts'
 import { isReadyToTick } from '#shared/plugins/year/view/readyToTick.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
 import { today } from '../../../../lib/dates.ts'
@@ -12,7 +12,7 @@ import type { Ticks } from './useTicks.ts'
 
 const PAGE_SIZE = 50
 
-type SelectAllProps = { label: string; rows: readonly Row[]; ticks: Ticks }
+type SelectAllProps = { label: string; rows: readonly ProgressRow[]; ticks: Ticks }
 
 /** Covers the rows that are not shown yet, too. */
 function SelectAll({ label, rows, ticks: { selected, select } }: SelectAllProps) {
@@ -70,7 +70,7 @@ type Props = Omit<SelectAllProps, 'label'> & {
   progress: Progress
   kind: RowKind
   canReport: boolean
-  onAction: (row: Row, action: RowAction) => void
+  onAction: (row: ProgressRow, action: RowAction) => void
 }
 
 export function RowGroup({ progress, kind, rows, ticks, canReport, onAction }: Props) {

@@ -9,12 +9,12 @@ import {
   formatWhenAsWritten,
 } from '#shared/plugins/year/progress/format.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
-import type { Row } from '#shared/plugins/year/progress/rows.ts'
+import type { ProgressRow } from '#shared/plugins/year/progress/rows.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
 import { exactFigure } from '../../../../i18n/readings.ts'
 import { today } from '../../../../lib/dates.ts'
 import { Button } from '../../../../ui/Button.tsx'
-import type { Changes, ReportDraft } from '../report/draft.ts'
+import type { ReportChanges, ReportDraft } from '../report/draft.ts'
 import { dotted, useWords } from '../useWords.ts'
 import { DetailsForm } from './DetailsForm.tsx'
 import { listWords } from './messages.ts'
@@ -22,21 +22,21 @@ import { listWords } from './messages.ts'
 export type RowAction =
   | { kind: 'open' | 'write' | 'save' | 'discard' | 'restore' }
   | { kind: 'select'; isOn: boolean }
-  | { kind: 'type'; change: Changes }
+  | { kind: 'type'; change: ReportChanges }
   | { kind: 'menu'; anchor: HTMLElement }
 
 type Props = {
   progress: Progress
-  row: Row
+  row: ProgressRow
   canReport: boolean
   isSelected: boolean
   /** Set while its fields are open. */
   draft: ReportDraft | undefined
-  onAction: (row: Row, action: RowAction) => void
+  onAction: (row: ProgressRow, action: RowAction) => void
 }
 
 /** What was reported and changed, in one line. */
-function Outcome({ row, currency }: { row: Row; currency: string }) {
+function Outcome({ row, currency }: { row: ProgressRow; currency: string }) {
   const { words, terms, lang } = useWords()
   const { goal, status, reports, participants, honours, spent, merged, origin, occurrences } = row
   const list = useMessages(listWords)

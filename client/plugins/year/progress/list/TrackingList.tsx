@@ -6,7 +6,7 @@ import type { ProgressEvent } from '#shared/record/progress/events.ts'
 import {
   awaitsReport,
   isUnreported,
-  type Row,
+  type ProgressRow,
   ROW_KINDS,
   type RowKind,
 } from '#shared/plugins/year/progress/rows.ts'
@@ -21,7 +21,7 @@ import { AddWorkDialog } from './AddWorkDialog.tsx'
 import { listWords } from './messages.ts'
 import { ListHead, RowGroup } from './RowGroup.tsx'
 import type { RowAction } from './RowLine.tsx'
-import { type OpenMenu, RowMenu } from './RowMenu.tsx'
+import { type OpenMenu, ProgressRowMenu } from './ProgressRowMenu.tsx'
 import { useLeaving } from './useLeaving.ts'
 import { useTicks } from './useTicks.ts'
 import './list.css'
@@ -39,14 +39,14 @@ type Props = ListProps & {
 }
 
 /** Work by month; other groups keep the order of the text. */
-const inOrder = (kind: RowKind, rows: readonly Row[]): readonly Row[] =>
+const inOrder = (kind: RowKind, rows: readonly ProgressRow[]): readonly ProgressRow[] =>
   kind === 'monthly'
     ? rows.toSorted((a, b) =>
         (a.span?.first ?? 'z').slice(0, 7).localeCompare((b.span?.first ?? 'z').slice(0, 7)),
       )
     : rows
 
-const optionalKeys = (rows: readonly Row[]): ReadonlySet<string> =>
+const optionalKeys = (rows: readonly ProgressRow[]): ReadonlySet<string> =>
   new Set(rows.flatMap(({ key, isOptional }) => (isOptional ? key : [])))
 
 /** The committee's list: what is to be reported, to tick off many rows at once. */
@@ -57,7 +57,7 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
   const { cancel } = useMessages(commonWords)
   const { progress, journal } = view
   const canReport = !view.isVoid && mayReport(role, view.stage)
-  const inScope = ({ kind }: Row): boolean => !onlyGoals || kind === 'goal'
+  const inScope = ({ kind }: ProgressRow): boolean => !onlyGoals || kind === 'goal'
   const [rows, hidden] = [progress.rows.filter(inScope), progress.hidden.filter(inScope)]
   const unreported = rows.filter(awaitsReport).length
   const [chosen, setFilter] = useState<Filter>(
@@ -83,14 +83,14 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
     if (filter === 'unreported') return isUnreported(row) || kept.has(key) || ticks.typed.has(key)
     return filter !== 'mine' || owners.some((owner) => owner.user === user.id)
   })
-  const isFolded = (row: Row): boolean => !row.hidden && (row.isOptional ?? wasOptional.has(row.key))
+  const isFolded = (row: ProgressRow): boolean => !row.hidden && (row.isOptional ?? wasOptional.has(row.key))
   const [listed, folded] = [shown.filter((row) => !isFolded(row)), shown.filter(isFolded)]
   const isFoldOpen = query !== '' || filter === 'mine' || rows.every(isFolded)
   const groups = Map.groupBy(listed, ({ kind }) => kind)
   const selected = rows.filter((row) => ticks.selected.has(row.key) && canTick(row, today()))
 
   const keep = (keys: readonly string[]): void => setKept((before) => new Set([...before, ...keys]))
-  const tick = (done: readonly Row[]): void => {
+  const tick = (done: readonly ProgressRow[]): void => {
     // The browser points at a wrong number of participants.
     const forms = [...(box.current?.querySelectorAll<HTMLFormElement>('form[data-goal=false]') ?? [])]
     if (done.length === 0 || !forms.every((form) => form.reportValidity())) return
@@ -98,7 +98,7 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
     setNotice({ text: list.ticked(done.length), undo: ticks.tick(done) })
   }
   /** Saves the open fields that are complete, as their buttons would. */
-  const saveTyped = (among: readonly Row[]): void => {
+  const saveTyped = (among: readonly ProgressRow[]): void => {
     const ready = canReport ? among.filter(ticks.canSave) : []
     if (ready.length === 0) return
     keep(ready.map(({ key }) => key))
@@ -107,7 +107,7 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
     for (const row of ready) if (!open.includes(row)) ticks.saveDetails(row)
   }
   useLeaving(() => saveTyped(rows))
-  const act = (row: Row, action: RowAction): void => {
+  const act = (row: ProgressRow, action: RowAction): void => {
     setNotice(null)
     switch (action.kind) {
       case 'open':
@@ -135,7 +135,7 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
   // A stable callback, so that a tick or a key renders one row.
   const latest = useRef(act)
   useLayoutEffect(() => void (latest.current = act))
-  const onAction = useCallback((row: Row, action: RowAction) => latest.current(row, action), [])
+  const onAction = useCallback((row: ProgressRow, action: RowAction) => latest.current(row, action), [])
 
   const add = onlyGoals ? list.addGoal : words.addWork
   const filters: [Filter, string | false][] = [
@@ -231,7 +231,7 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
         )}
       </div>
       {menu && (
-        <RowMenu
+        <ProgressRowMenu
           key={menu.key}
           view={view}
           menu={menu}

@@ -1,31 +1,31 @@
 import { useState } from 'react'
 import { canTick, doneAsPlanned } from '#shared/plugins/year/progress/doneAsPlanned.ts'
 import { faultInReport, type ProgressEvent, ReportContent } from '#shared/record/progress/events.ts'
-import type { Row } from '#shared/plugins/year/progress/rows.ts'
+import type { ProgressRow } from '#shared/plugins/year/progress/rows.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
 import { today } from '../../../../lib/dates.ts'
 import { joinWords } from '../../../../lib/joinWords.ts'
 import { useDraft } from '../../../../ui/useDraft.ts'
 import { useMe } from '../../../../ui/useMe.ts'
 import {
-  type Changes,
+  type ReportChanges,
   type ReportDraft,
-  contentOf,
-  draftOf,
+  reportContentOf,
+  reportDraftOf,
   sendReport,
-  sentenceOf,
-  wordsOf,
+  shownSentence,
+  typedReportWords,
 } from '../report/draft.ts'
 import { detailsKey, newReport, reportToEdit } from '../report/newReport.ts'
 import type { ProgressView } from '../watchProgress.ts'
 import { listWords } from './messages.ts'
 
-type Typed = ReadonlyMap<string, Changes>
+type Typed = ReadonlyMap<string, ReportChanges>
 
 const NOTHING_TYPED: Typed = new Map()
 
 const TYPED = ['note', 'sentence', 'participants', 'honour', 'spent', 'value', 'outOf', 'rating'] as const
-const isFilled = (draft: Changes): boolean => TYPED.some((name) => (draft[name] ?? '') !== '')
+const isFilled = (draft: ReportChanges): boolean => TYPED.some((name) => (draft[name] ?? '') !== '')
 
 /** The ticked rows, and the details that are being typed. */
 export function useTicks(view: ProgressView) {
@@ -33,7 +33,7 @@ export function useTicks(view: ProgressView) {
   const { lang } = progress.baseline
   const me = useMe()
   const { draftLabel } = useMessages(listWords)
-  const rowsIn = (fields: Typed): Row[] => progress.rows.filter(({ key }) => fields.has(key))
+  const rowsIn = (fields: Typed): ProgressRow[] => progress.rows.filter(({ key }) => fields.has(key))
   const kept = useDraft<Typed>(journal, {
     name: 'tracking list',
     label: draftLabel,
@@ -41,23 +41,23 @@ export function useTicks(view: ProgressView) {
     words: (fields) =>
       rowsIn(fields)
         .flatMap((row) => {
-          const words = wordsOf(fields.get(row.key) ?? {})
+          const words = typedReportWords(fields.get(row.key) ?? {})
           return words === '' ? [] : joinWords(row.title, words)
         })
         .join('\n'),
-    basis: (fields) => rowsIn(fields).map(({ key, reports }) => [key, reports.map(contentOf)]),
+    basis: (fields) => rowsIn(fields).map(({ key, reports }) => [key, reports.map(reportContentOf)]),
   })
   const typed = kept.value
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set(typed.keys()))
 
-  const select = (rows: readonly Row[], isOn: boolean): void =>
+  const select = (rows: readonly ProgressRow[], isOn: boolean): void =>
     setSelected((before) => {
       const next = new Set(before)
       for (const { key } of rows) next[isOn ? 'add' : 'delete'](key)
       return next
     })
   /** Null closes the rows' fields. It also works while the list unmounts. */
-  const type = (rows: readonly Row[], change: Changes | null): void =>
+  const type = (rows: readonly ProgressRow[], change: ReportChanges | null): void =>
     kept.update((before) => {
       const next = new Map(before)
       for (const { key } of rows)
@@ -67,19 +67,19 @@ export function useTicks(view: ProgressView) {
     })
 
   /** The report that the row's open fields would send. */
-  const draftFor = (row: Row): ReportDraft | undefined => {
+  const draftFor = (row: ProgressRow): ReportDraft | undefined => {
     const changes = typed.get(row.key)
     if (changes === undefined) return undefined
     const report = reportToEdit(progress, row, me)
-    const base = report ? draftOf(row, report, lang) : newReport(progress, row, detailsKey(row))
+    const base = report ? reportDraftOf(row, report, lang) : newReport(progress, row, detailsKey(row))
     return { ...base, ...(canTick(row, today()) && { status: 'done' }), ...changes }
   }
 
   /** Marks open rows as done, with their details. Returns the events that undo it. */
-  const tick = (rows: readonly Row[]): ProgressEvent[] => {
+  const tick = (rows: readonly ProgressRow[]): ProgressEvent[] => {
     const ticks = rows.map((row) => {
       const draft = draftFor(row)
-      return { row, ...draft, sentence: draft && sentenceOf(row, draft, lang) }
+      return { row, ...draft, sentence: draft && shownSentence(row, draft, lang) }
     })
     const ids = doneAsPlanned(progress, ticks, today()).map((event) => journal.propose(event))
     select(rows, false)
@@ -87,15 +87,15 @@ export function useTicks(view: ProgressView) {
     return ids.map((report) => ({ kind: 'report-withdrawn', report }))
   }
   /** Reports a goal's result, or adds the details to a row that is done already. */
-  const saveDetails = (row: Row): void => {
+  const saveDetails = (row: ProgressRow): void => {
     const [draft, report] = [draftFor(row), reportToEdit(progress, row, me)]
-    const content = draft && { ...draft, sentence: sentenceOf(row, draft, lang) }
+    const content = draft && { ...draft, sentence: shownSentence(row, draft, lang) }
     if (content && (report ? TYPED.some((name) => content[name] !== report[name]) : isFilled(content)))
       sendReport(view, row, draft, report?.id)
     type([row], null)
   }
   /** Whether something was typed, and makes a whole report. */
-  const canSave = (row: Row): boolean => {
+  const canSave = (row: ProgressRow): boolean => {
     const [draft, changes = {}] = [draftFor(row), typed.get(row.key)]
     if (!draft || !ReportContent.safeParse(draft).success || faultInReport(draft) !== null) return false
     if (!row.goal)

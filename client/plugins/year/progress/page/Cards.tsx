@@ -5,9 +5,9 @@ import { exactFigure, isSymbol } from '../../../../i18n/readings.ts'
 import { useWords } from '../useWords.ts'
 import { Bar } from './Bar.tsx'
 
-export type Part = 'work' | 'goal' | 'budget' | 'scores' | 'reports'
-type Card = { part: Part; label: string; value: number; total: number | null; unit: string }
-type Props = { progress: Progress; current: Part; onChoose: (part: Part) => void }
+export type ProgressPart = 'work' | 'goal' | 'budget' | 'scores' | 'reports'
+type Card = { part: ProgressPart; label: string; value: number; total: number | null; unit: string }
+type Props = { progress: Progress; current: ProgressPart; onChoose: (part: ProgressPart) => void }
 
 /** How far the year has come. Each card opens what it sums up. */
 export function Cards({ progress: { counts, goals, budget, scores, baseline }, current, onChoose }: Props) {

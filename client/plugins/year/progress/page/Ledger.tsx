@@ -1,6 +1,6 @@
 import { Plus } from 'lucide-react'
 import { useState } from 'react'
-import { budgetLines } from '#shared/reading/budget/words.ts'
+import { budgetSummaryLines } from '#shared/reading/budget/words.ts'
 import { mayReport } from '#shared/record/progress.ts'
 import { budgetTable } from '#shared/plugins/year/progress/budgetTable.ts'
 import { formatSpending } from '#shared/plugins/year/progress/format.ts'
@@ -12,10 +12,10 @@ import { Button } from '../../../../ui/Button.tsx'
 import { FormDialog } from '../../../../ui/Dialog.tsx'
 import { useMe } from '../../../../ui/useMe.ts'
 import { usePaged } from '../../../../ui/usePaged.tsx'
-import { FigureField } from '../report/FigureField.tsx'
+import { FigureInput } from '../report/FigureInput.tsx'
 import { formatReportDate } from '../report/ReportBody.tsx'
 import { ReportList } from '../report/ReportList.tsx'
-import type { ListProps, Target, ViewProps } from '../report/target.ts'
+import type { ListProps, ReportTarget, ViewProps } from '../report/target.ts'
 import { dotted, useWords } from '../useWords.ts'
 
 function BudgetDialog({ view: { progress, journal }, onClose }: ViewProps & { onClose: () => void }) {
@@ -28,7 +28,7 @@ function BudgetDialog({ view: { progress, journal }, onClose }: ViewProps & { on
   }
   return (
     <FormDialog title={words.setBudget} action={{ label: common.save, run }} onClose={onClose}>
-      <FigureField
+      <FigureInput
         label={words.totalBudget}
         unit={progress.baseline.currency}
         value={amount}
@@ -90,7 +90,7 @@ export function Ledger({ view, onOpen }: ListProps) {
   const known = budget.isUndecided
     ? words.undecided(mayReport('chair', view.stage))
     : words.basis[budget.basis]
-  const correct = (target: Target): void => {
+  const correct = (target: ReportTarget): void => {
     setOpened(null)
     onOpen(target)
   }
@@ -153,7 +153,7 @@ export function Ledger({ view, onOpen }: ListProps) {
       <Budgets view={view} />
       {baseline.total && (
         <ul className="list ledger-total">
-          {budgetLines(baseline.total, lang).map((line, index) => (
+          {budgetSummaryLines(baseline.total, lang).map((line, index) => (
             <li key={`${line} ${index}`} className={index === 0 ? undefined : 'soft'}>
               {line}
             </li>

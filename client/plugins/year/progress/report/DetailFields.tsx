@@ -2,7 +2,7 @@ import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
 import { MAX_PARTICIPANTS, MAX_TITLE_LENGTH, type ReportContent } from '#shared/record/progress/events.ts'
 import { Field } from '../../../../ui/Field.tsx'
 import { useWords } from '../useWords.ts'
-import { FigureField } from './FigureField.tsx'
+import { FigureInput } from './FigureInput.tsx'
 
 type Details = Pick<ReportContent, 'note' | 'participants' | 'honour'>
 type Props = { details: Details; onChange: (change: Details) => void }
@@ -25,7 +25,7 @@ export function ResultFields({ details, onChange }: Props) {
   const { words } = useWords()
   return (
     <>
-      <FigureField
+      <FigureInput
         label={words.participants}
         step={1}
         max={MAX_PARTICIPANTS}

@@ -7,10 +7,10 @@ import { useMessages } from '../../../../i18n/messages.ts'
 import { Checkbox, RadioRow } from '../../../../ui/Field.tsx'
 import { listWords } from '../list/messages.ts'
 import { useWords } from '../useWords.ts'
-import type { Changes } from './draft.ts'
-import { FigureField } from './FigureField.tsx'
+import type { ReportChanges } from './draft.ts'
+import { FigureInput } from './FigureInput.tsx'
 
-type Props = { goal: GoalProgress; draft: Changes; onChange: (change: Changes) => void }
+type Props = { goal: GoalProgress; draft: ReportChanges; onChange: (change: ReportChanges) => void }
 
 /** Figures cannot be judged without a target. */
 export const countingsOf = ({ value, comparator }: GoalProgress): Counting[] =>
@@ -24,7 +24,7 @@ const mustAsk = ({ state }: Progress, { key, verdict, comparator }: GoalProgress
   !state.added.has(key)
 
 /** Whether the goal's fields still lack an answer that the browser does not ask for. */
-export function lacksAnswer(progress: Progress, goal: GoalProgress, draft: Changes): boolean {
+export function lacksAnswer(progress: Progress, goal: GoalProgress, draft: ReportChanges): boolean {
   if (mustAsk(progress, goal) && !draft.counting) return true
   return (draft.counting ?? goal.measure) === 'rating' && !draft.rating
 }
@@ -74,7 +74,7 @@ function ResultFields({ goal, draft, onChange }: Props) {
   if (goal.measure === 'units')
     return (
       <div className="columns report-pair">
-        <FigureField
+        <FigureInput
           required
           label={words.outOf}
           step={1}
@@ -82,12 +82,12 @@ function ResultFields({ goal, draft, onChange }: Props) {
           value={draft.outOf}
           onChange={(outOf) => onChange({ outOf })}
         />
-        <FigureField label={words.complied} step={1} max={draft.outOf ?? MAX_FIGURE} {...value} />
+        <FigureInput label={words.complied} step={1} max={draft.outOf ?? MAX_FIGURE} {...value} />
       </div>
     )
   return (
     <>
-      <FigureField label={words[goal.measure]} unit={goal.unit} {...value} />
+      <FigureInput label={words[goal.measure]} unit={goal.unit} {...value} />
       <p className="soft">{goal.comparator === 'zero' ? words.zeroHint : formatGoal(goal, lang)}</p>
     </>
   )

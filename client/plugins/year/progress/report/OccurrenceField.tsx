@@ -1,9 +1,9 @@
 import { formatSpan } from '#shared/plugins/year/progress/format.ts'
-import type { Row } from '#shared/plugins/year/progress/rows.ts'
+import type { ProgressRow } from '#shared/plugins/year/progress/rows.ts'
 import { SelectField } from '../../../../ui/Select.tsx'
 import { useWords } from '../useWords.ts'
 
-type Props = { row: Row; value: string; onChange: (key: string) => void }
+type Props = { row: ProgressRow; value: string; onChange: (key: string) => void }
 
 /** For a row that is due several times: all of it, or one time. */
 export function OccurrenceField({ row, value, onChange }: Props) {

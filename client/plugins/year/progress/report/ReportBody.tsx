@@ -1,7 +1,7 @@
 import { monthOf } from '#shared/plan/calendar/days.ts'
 import { parseDate } from '#shared/plan/calendar/spans.ts'
 import type { ReportContent } from '#shared/record/progress/events.ts'
-import { formatDay } from '#shared/plugins/year/progress/format.ts'
+import { formatReportDay } from '#shared/plugins/year/progress/format.ts'
 import { PROGRESS_WORDS } from '#shared/plugins/year/progress/words.ts'
 import { exactFigure } from '../../../../i18n/readings.ts'
 import type { Language } from '../../../../i18n/language.ts'
@@ -14,7 +14,7 @@ type Props = { view: ProgressView; content: ReportContent; namesWork: boolean }
 
 /** Only the month, if nobody entered the day. */
 export const formatReportDate = ({ date, asPlanned }: ReportContent, lang: Language): string =>
-  asPlanned ? PROGRESS_WORDS[lang].month(monthOf(parseDate(date).month)) : formatDay(date, lang)
+  asPlanned ? PROGRESS_WORDS[lang].month(monthOf(parseDate(date).month)) : formatReportDay(date, lang)
 
 export function ReportBody({ view: { progress, files }, content, namesWork }: Props) {
   const { words, terms, lang } = useWords()
@@ -45,7 +45,7 @@ export function ReportBody({ view: { progress, files }, content, namesWork }: Pr
           formatReportDate(content, lang),
           namesWork && (findRow(progress, content.work) ?? content.adds)?.title,
           status && terms.status[status],
-          until && terms.until(formatDay(until, lang)),
+          until && terms.until(formatReportDay(until, lang)),
           participants !== undefined && words.people(participants),
           honour,
           goal && result && goal.title + terms.colon + result,

@@ -15,16 +15,23 @@ import { useMe } from '../../../../ui/useMe.ts'
 import { AudienceField } from './AudienceField.tsx'
 import { dotted, useWords } from '../useWords.ts'
 import { AttachmentField, type Picked } from './Attachments.tsx'
-import { type Changes, type ReportDraft, contentOf, draftOf, sendReport, wordsOf } from './draft.ts'
+import {
+  type ReportChanges,
+  type ReportDraft,
+  reportContentOf,
+  reportDraftOf,
+  sendReport,
+  typedReportWords,
+} from './draft.ts'
 import { lacksAnswer } from './GoalFields.tsx'
 import { firstKey, newReport, reportToReopen } from './newReport.ts'
 import { OccurrenceField } from './OccurrenceField.tsx'
 import { ExpenseFields, ReportFields } from './ReportFields.tsx'
 import { ReportList } from './ReportList.tsx'
-import { findRow, type Target, type ViewProps } from './target.ts'
+import { findRow, type ReportTarget, type ViewProps } from './target.ts'
 
 type Props = ViewProps & {
-  target: Target
+  target: ReportTarget
   /** What the server refused, to be changed and sent again. */
   refused?: ReportContent
   onSent?: (report: EventId) => void
@@ -35,7 +42,7 @@ type Props = ViewProps & {
 type Start = { fresh: ReportContent; corrects: string | undefined }
 
 /** The changes, and the start that they were made to. */
-type Typed = Start & { changes: Changes }
+type Typed = Start & { changes: ReportChanges }
 
 const isExpense = ({ status, adds, goal, sentence, participants, honour, spent }: ReportContent): boolean =>
   spent !== undefined && (status ?? adds ?? goal ?? sentence ?? participants ?? honour) === undefined
@@ -63,9 +70,11 @@ export function ReportDialog({ view, target, refused, onSent, onClose }: Props) 
     name: ['report', target.key, target.corrects, refused?.date].join(),
     label: row?.title ?? (target.corrects ? words.correcting : words.addSpending),
     initial: { ...first, changes: {} },
-    words: (typed) => wordsOf(typed.changes),
+    words: (typed) => typedReportWords(typed.changes),
     basis: (typed) =>
-      [progress.state.reports.get(typed.corrects ?? '') ?? [], row?.reports ?? []].flat().map(contentOf),
+      [progress.state.reports.get(typed.corrects ?? '') ?? [], row?.reports ?? []]
+        .flat()
+        .map(reportContentOf),
     source: progress.state.reports.get(first.corrects ?? '')?.id,
     isOpen: canReport,
   })
@@ -73,7 +82,7 @@ export function ReportDialog({ view, target, refused, onSent, onClose }: Props) 
   const [picked, setPicked] = useState<Picked[] | null>(null)
   const [chosenAudience, setAudience] = useState<Audience | null>(null)
   const [isReading, setReading] = useState(false)
-  const [correction, setCorrection] = useState<Target | null>(null)
+  const [correction, setCorrection] = useState<ReportTarget | null>(null)
   if (correction) return <ReportDialog view={view} target={correction} onClose={() => setCorrection(null)} />
 
   // As it stands now, so that saving does not bring back what was erased or withdrawn below.
@@ -83,7 +92,7 @@ export function ReportDialog({ view, target, refused, onSent, onClose }: Props) 
   const earlier = refused ?? original
   const hasSentence = !(earlier ? isExpense(earlier) : target.key === undefined)
   const named = hasSentence ? row : undefined
-  const base = earlier ? draftOf(named, earlier, progress.baseline.lang) : fresh
+  const base = earlier ? reportDraftOf(named, earlier, progress.baseline.lang) : fresh
   // The sentence of work that was done must not outlast its cancellation.
   const isSameStatus = (changes.status ?? base.status) === base.status
   const draft: ReportDraft = { ...base, ...(!isSameStatus && { sentence: undefined }), ...changes }
@@ -101,7 +110,8 @@ export function ReportDialog({ view, target, refused, onSent, onClose }: Props) 
     onSent?.(id)
     close()
   }
-  const change = (fields: Changes): void => kept.set({ fresh, corrects, changes: { ...changes, ...fields } })
+  const change = (fields: ReportChanges): void =>
+    kept.set({ fresh, corrects, changes: { ...changes, ...fields } })
   /** Turns to another time of the row, or to a report of its own. What was typed stays. */
   const restart = (key: string, mayReopen: boolean): void => {
     if (row && (refused || target.corrects))

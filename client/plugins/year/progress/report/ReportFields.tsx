@@ -1,10 +1,10 @@
 import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
 import { dueDates, reportDates } from '#shared/record/dates.ts'
-import { needsReason, Status } from '#shared/record/progress/events.ts'
+import { needsReason, WorkStatus } from '#shared/record/progress/events.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import { formatWhenAsWritten } from '#shared/plugins/year/progress/format.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
-import type { Row } from '#shared/plugins/year/progress/rows.ts'
+import type { ProgressRow } from '#shared/plugins/year/progress/rows.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import { today } from '../../../../lib/dates.ts'
 import { DateField } from '../../../../ui/DateField.tsx'
@@ -12,8 +12,8 @@ import { RadioRow, TextArea } from '../../../../ui/Field.tsx'
 import { SelectField } from '../../../../ui/Select.tsx'
 import { dotted, useWords } from '../useWords.ts'
 import { ResultFields } from './DetailFields.tsx'
-import type { Changes, ReportDraft } from './draft.ts'
-import { FigureField } from './FigureField.tsx'
+import type { ReportChanges, ReportDraft } from './draft.ts'
+import { FigureInput } from './FigureInput.tsx'
 import { GoalFields } from './GoalFields.tsx'
 import { SentenceField } from './SentenceField.tsx'
 import { findRow } from './target.ts'
@@ -21,11 +21,11 @@ import { findRow } from './target.ts'
 type Props = {
   progress: Progress
   /** None for an expense that belongs to no row. */
-  row: Row | undefined
+  row: ProgressRow | undefined
   draft: ReportDraft
   /** The report that is being corrected. */
   stored: Report | undefined
-  onChange: (change: Changes) => void
+  onChange: (change: ReportChanges) => void
 }
 
 function NoteField({ label, draft, onChange }: Props & { label: string }) {
@@ -59,7 +59,7 @@ function DateAndMoney({
         value={draft.date}
         onChange={(date) => onChange({ date, asPlanned: undefined })}
       />
-      <FigureField
+      <FigureInput
         label={terms.column.spent}
         unit={progress.baseline.currency}
         required={isExpense}
@@ -106,9 +106,9 @@ export function ReportFields(props: Props) {
   return (
     <>
       {isAboutWork ? (
-        <RadioRow<Status>
+        <RadioRow<WorkStatus>
           label={terms.column.status}
-          options={Object.fromEntries(Status.options.map((status) => [status, terms.status[status]]))}
+          options={Object.fromEntries(WorkStatus.options.map((status) => [status, terms.status[status]]))}
           value={draft.status ?? null}
           onChange={(status) => onChange({ status, until: undefined })}
         />

@@ -5,9 +5,9 @@ import { type Named, proposeSentence } from '#shared/plugins/year/progress/sente
 import { Button } from '../../../../ui/Button.tsx'
 import { TextArea } from '../../../../ui/Field.tsx'
 import { useWords } from '../useWords.ts'
-import type { Changes, ReportDraft } from './draft.ts'
+import type { ReportChanges, ReportDraft } from './draft.ts'
 
-type Props = { row: Named; draft: ReportDraft; lang: Plan['lang']; onChange: (change: Changes) => void }
+type Props = { row: Named; draft: ReportDraft; lang: Plan['lang']; onChange: (change: ReportChanges) => void }
 
 /** What the summary will print. It follows the other fields until it is edited, and prints the proposal if emptied. */
 export function SentenceField({ row, draft, lang, onChange }: Props) {

@@ -10,24 +10,31 @@ type Lang = Plan['lang']
 
 /** A report that is being written. It has no `sentence` while that follows the other fields. */
 export type ReportDraft = ReportContent & { counting?: Counting | undefined }
-export type Changes = Partial<ReportDraft>
+export type ReportChanges = Partial<ReportDraft>
 
 /** The words and figures that were typed. */
-export const wordsOf = ({ note, sentence, participants, honour, value, outOf, spent }: Changes): string =>
-  joinWords(note, sentence, participants, honour, value, outOf, spent)
+export const typedReportWords = ({
+  note,
+  sentence,
+  participants,
+  honour,
+  value,
+  outOf,
+  spent,
+}: ReportChanges): string => joinWords(note, sentence, participants, honour, value, outOf, spent)
 
 /** What a report says, whether or not the server has accepted it yet. */
-export const contentOf = (report: Report): unknown => [
+export const reportContentOf = (report: Report): unknown => [
   report.id,
   report.withdrawn,
   ReportContent.safeParse(report).data,
 ]
 
-export const draftOf = (row: Named | undefined, report: ReportContent, lang: Lang): ReportDraft =>
+export const reportDraftOf = (row: Named | undefined, report: ReportContent, lang: Lang): ReportDraft =>
   row && report.sentence === proposeSentence(row, report, lang) ? { ...report, sentence: undefined } : report
 
 /** The sentence that the screen shows. A name alone is none: the summary lists it. */
-export function sentenceOf(row: Named | undefined, draft: ReportDraft, lang: Lang): string | undefined {
+export function shownSentence(row: Named | undefined, draft: ReportDraft, lang: Lang): string | undefined {
   const sentence = draft.sentence?.trim() || (row && proposeSentence(row, draft, lang))
   return sentence && sentence !== row?.title && sentence.length <= MAX_SENTENCE_LENGTH ? sentence : undefined
 }
@@ -39,7 +46,10 @@ export function sendReport(
   draft: ReportDraft,
   corrects?: EventId,
 ): EventId {
-  const content = ReportContent.parse({ ...draft, sentence: sentenceOf(row, draft, progress.baseline.lang) })
+  const content = ReportContent.parse({
+    ...draft,
+    sentence: shownSentence(row, draft, progress.baseline.lang),
+  })
   const { goal, counting } = draft
   if (goal && counting) journal.propose({ kind: 'goal-counted', row: goal, counting })
   return journal.propose(

@@ -1,15 +1,15 @@
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
-import type { Row } from '#shared/plugins/year/progress/rows.ts'
+import type { ProgressRow } from '#shared/plugins/year/progress/rows.ts'
 import type { ProgressView } from '../watchProgress.ts'
 
 /** What a report dialog is opened for: the key of a row or an occurrence, a report to correct, or else a new expense. */
-export type Target = { key?: string | undefined; corrects?: string }
+export type ReportTarget = { key?: string | undefined; corrects?: string }
 
 export type ViewProps = { view: ProgressView }
-export type ListProps = ViewProps & { onOpen: (target: Target) => void }
+export type ListProps = ViewProps & { onOpen: (target: ReportTarget) => void }
 
 /** The row that has this key, was merged with it, or has such an occurrence. */
-export function findRow({ rows, hidden }: Progress, key: string | null | undefined): Row | undefined {
+export function findRow({ rows, hidden }: Progress, key: string | null | undefined): ProgressRow | undefined {
   if (!key) return undefined
   const hasKey = (one: { key: string }): boolean => one.key === key
   return [...rows, ...hidden].find(

@@ -1,6 +1,6 @@
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
 import type { BudgetTotal } from '#shared/reading/budget/schema.ts'
-import { type Entry, totalBudget } from '#shared/reading/budget/total.ts'
+import { type BudgetEntry, totalBudget } from '#shared/reading/budget/total.ts'
 import { countLeftOut } from '#shared/reading/budget/words.ts'
 import { currencyKey } from '#shared/reading/reader/values.ts'
 import { countUndecided } from '#shared/reading/table/table.ts'
@@ -24,7 +24,7 @@ function undecidedBudget(plan: Plan, total: BudgetTotal): Baseline['undecided'] 
 type YearBudget = {
   figures: Pick<Baseline, 'currency' | 'budget' | 'total' | 'undecided'>
   /** In the year's currency. */
-  budgetOf: (entry: Entry | undefined) => number | null
+  budgetOf: (entry: BudgetEntry | undefined) => number | null
 }
 
 /** `first` is the amount that decides the year's currency. */

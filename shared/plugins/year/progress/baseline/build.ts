@@ -4,7 +4,7 @@ import {
   daySpan,
   dueDay,
   itemRanges,
-  MAX_MONTHS,
+  MAX_SCHEDULED_MONTHS,
   type MonthRange,
   parseMonth,
   planRange,
@@ -19,11 +19,11 @@ import { type Baseline, READING, type TrackedItem } from '#shared/record/progres
 import { amendCriteria, criteriaOf } from '../scores/criteria.ts'
 import { budgetsOf } from './budget.ts'
 import { carryKeys, numberer } from './carryKeys.ts'
-import { goalsOf, isPerUnit, measureOf, repeatsItem } from './goals.ts'
-import { type Line, linesOf } from './lines.ts'
+import { goalsOf, isPerUnit, goalMeasureOf, repeatsItem } from './goals.ts'
+import { type BaselineLine, baselineLinesOf } from './lines.ts'
 import { measuresOf } from './measures.ts'
 import { withWholeNames } from './names.ts'
-import { isoSpan, occurrencesOf, withKeysOf } from './occurrences.ts'
+import { isoSpan, scheduledOccurrences, withKeysOf } from './occurrences.ts'
 import { essence, goalTitle, itemTitle } from './titles.ts'
 
 /** An arrangement that is listed under several months, or one sentence that was read as several items. */
@@ -49,7 +49,7 @@ function withMerges(baseline: Baseline): Baseline {
 }
 
 /** The paragraphs and goals with their printed numbers. */
-function proseOf({ document }: FrozenPlan, lines: readonly Line[]): Baseline['prose'] {
+function proseOf({ document }: FrozenPlan, lines: readonly BaselineLine[]): Baseline['prose'] {
   const numbers = new Map(
     [...walk(document.blocks)].flatMap((one) => ('runs' in one ? [[one.id, one.number]] : [])),
   )
@@ -79,7 +79,7 @@ const LEAD_MONTHS = 2
 
 export function rangeOf(plan: Plan, adoptedOn: string): MonthRange {
   const stated = planRange(plan)
-  if (stated !== null) return { ...stated, to: Math.min(stated.to, stated.from + MAX_MONTHS - 1) }
+  if (stated !== null) return { ...stated, to: Math.min(stated.to, stated.from + MAX_SCHEDULED_MONTHS - 1) }
   const month = firstMonth(plan.monthly)
   const from = monthIndex(yearOf(parseMonth(adoptedOn.slice(0, 7)) + LEAD_MONTHS - month + 1), month)
   return { from, to: from + 11 }
@@ -87,7 +87,7 @@ export function rangeOf(plan: Plan, adoptedOn: string): MonthRange {
 
 /** The rows of one version by itself. `index` is its place among the adopted versions. */
 export function readVersion({ id, frozen }: AdoptedVersion, index: number, root: AdoptedVersion): Baseline {
-  const lines = linesOf(frozen)
+  const lines = baselineLinesOf(frozen)
   const { plan } = frozen
   const { lang, title, organisation, sections, monthly } = plan
   const range = rangeOf(plan, root.adoptedOn)
@@ -115,11 +115,11 @@ export function readVersion({ id, frozen }: AdoptedVersion, index: number, root:
     ...figures,
     items: monthly.map((item) => {
       const tracked = track('i', item.block)
-      const current = occurrencesOf(item, tracked.key, rangeFor(item))
+      const current = scheduledOccurrences(item, tracked.key, rangeFor(item))
       const occurrences =
         keyRange.from === range.from
           ? current
-          : withKeysOf(occurrencesOf(item, tracked.key, keyRange), current)
+          : withKeysOf(scheduledOccurrences(item, tracked.key, keyRange), current)
       const budget = budgetOf(item)
       const section = sectionAt(item.start)
       const title = itemTitle(item, section?.heading ?? '')
@@ -135,7 +135,7 @@ export function readVersion({ id, frozen }: AdoptedVersion, index: number, root:
         section: sectionAt(goal.start)?.block ?? null,
         due,
         budget: budgetOf(plan.goals[at]),
-        measure: measureOf(goal),
+        measure: goalMeasureOf(goal),
         title: goalTitle(goal.quote),
         perUnit: isPerUnit(goal),
         proposed:
@@ -199,18 +199,18 @@ function amend(previous: Baseline, next: Baseline): Baseline {
 }
 
 /** The first adopted version, then its amendments. */
-export type Versions = readonly [AdoptedVersion, ...AdoptedVersion[]]
+export type AdoptedVersions = readonly [AdoptedVersion, ...AdoptedVersion[]]
 
 /** How versions are read, and their rows named. */
 export type BaselineRules = {
   read: typeof readVersion
-  name: (baseline: Baseline, versions: Versions) => Baseline
+  name: (baseline: Baseline, versions: AdoptedVersions) => Baseline
 }
 
 /** `untitled` gives the words of an item that has no frozen title. */
 export function nameRows(
   baseline: Baseline,
-  versions: Versions,
+  versions: AdoptedVersions,
   untitled = ({ task }: TrackedItem): string => task,
 ): Baseline {
   const items = versions.flatMap(({ frozen }) => frozen.plan.monthly)
@@ -229,7 +229,7 @@ function withStoredNames<Row extends { key: string; removed: boolean; title?: st
 
 /** With the `stored` baseline of the version before the last, only the last is read, so that its rows find their keys. */
 export function baselineFrom(
-  versions: Versions,
+  versions: AdoptedVersions,
   stored: Baseline | null,
   { read, name }: BaselineRules = { read: readVersion, name: nameRows },
 ): Baseline {
@@ -245,4 +245,4 @@ export function baselineFrom(
   }
 }
 
-export const buildBaseline = (...versions: Versions): Baseline => baselineFrom(versions, null)
+export const buildBaseline = (...versions: AdoptedVersions): Baseline => baselineFrom(versions, null)

@@ -1,7 +1,7 @@
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { pattern, toSimplified, words } from '#shared/reading/reader/text.ts'
 import type { TrackedGoal } from '#shared/record/progress/baseline.ts'
-import type { Line } from './lines.ts'
+import type { BaselineLine } from './lines.ts'
 
 const RATE_UNIT = /[%％﹪‰]|百分|^分$|percent/iu
 /** Figures that describe a state, so that two reports of them cannot be added. */
@@ -9,7 +9,7 @@ const LEVEL =
   /率(?!先)|[人平户戶月日]均|每(?:人|位|名|月|[周週]|季|天)|面[积積]|(?:藏[书書]|在[册冊]|保有|[余餘][额額]).{0,4}(?:[达達]|不[少低][于於])|(?:增加?|提高|提升|[扩擴]大|[发發]展|降低?|[减減]少)[到至]|保持|\b(?:rate|average|per|each)\b/iu
 const DECREASE = /(?:降低?|[减減]少?|[缩縮]短)[到至]|\b(?:reduce|cut|lower)\b.*\bto\b/iu
 
-export function measureOf({ comparator, value, unit, quote, per }: Goal): TrackedGoal['measure'] {
+export function goalMeasureOf({ comparator, value, unit, quote, per }: Goal): TrackedGoal['measure'] {
   if (comparator === 'zero') return 'sum'
   if (value === null) return 'rating'
   // Two reports of 1 do not meet 每学期2次.
@@ -55,7 +55,7 @@ function aimsIn(text: string): string[] {
 }
 
 /** The typed goals, then the other paragraphs of a goals section, which get a row once they are reported on. */
-export function goalsOf({ goals, monthly }: Plan, lines: readonly Line[]): Goal[] {
+export function goalsOf({ goals, monthly }: Plan, lines: readonly BaselineLine[]): Goal[] {
   const typed = new Set([...goals, ...monthly].map(({ block }) => block))
   const worded = lines.flatMap(({ type, block, text, section }): Goal[] => {
     const isLeadIn = /^$|[:：]$|如下。?$/u.test(text)

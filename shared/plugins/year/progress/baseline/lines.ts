@@ -6,23 +6,23 @@ import { runsText, walk } from '#shared/reading/render/walk.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 
 /** A text block or a table row, with the section it is in. */
-export type Line = { block: BlockId; text: string; section: Section | undefined } & (
+export type BaselineLine = { block: BlockId; text: string; section: Section | undefined } & (
   | { type: TextBlock['type']; isNumbered: boolean }
   | { type: 'row'; cells: { id: BlockId | null; heading: string; text: string }[] }
 )
 
 /** A line's own block, or the cells of its row. */
-export const blocksOf = (line: Line): BlockId[] =>
+export const blocksOf = (line: BaselineLine): BlockId[] =>
   line.type === 'row' ? line.cells.flatMap(({ id }) => id ?? []) : [line.block]
 
 const textOf = (blocks: readonly RenderedBlock[] = []): string =>
   [...walk(blocks)].map((block) => ('runs' in block ? runsText(block.runs).trim() : '')).join('')
 
 /** A year has the same rows wherever its plan prints its fields, so these are the lines as typed. */
-export function linesOf(frozen: FrozenPlan): Line[] {
+export function baselineLinesOf(frozen: FrozenPlan): BaselineLine[] {
   const sections = new Map(frozen.plan.sections.map((one) => [one.block, one]))
   let section: Section | undefined
-  const read = (node: RenderedBlock, parent: BlockId | null): Line[] => {
+  const read = (node: RenderedBlock, parent: BlockId | null): BaselineLine[] => {
     if (node.type === 'list')
       return node.items.flatMap(({ id, blocks }) => blocks.flatMap((one) => read(one, id)))
     if (node.type === 'table') {

@@ -5,15 +5,15 @@ import { isTotalRow, statedPeopleIn } from '#shared/reading/reader/values.ts'
 import { toSimplified } from '#shared/reading/reader/text.ts'
 import type { TrackedMeasure } from '#shared/record/progress/baseline.ts'
 import { themeFinder } from '../themes.ts'
-import { budgetLines } from './budgetLines.ts'
-import { blocksOf, type Line } from './lines.ts'
+import { linesInBudget } from './linesInBudget.ts'
+import { blocksOf, type BaselineLine } from './lines.ts'
 import { namingSentence } from './names.ts'
-import { headingTitle, measureTitle, plainTitle, withoutNumber } from './titles.ts'
+import { headingTitle, measureTitle, plainTitle, withoutTitleNumber } from './titles.ts'
 import { STARTS_WITH_VERB } from './titleWords.ts'
 
 /** `offset` is its place in its block. */
 type Measure = Omit<TrackedMeasure, 'key' | 'removed'> & { offset: number }
-type Piece = { line: Line; offset: number; text: string; rank: number }
+type Piece = { line: BaselineLine; offset: number; text: string; rank: number }
 
 const POINT = /^[一二三四五六七八九十]是/u
 const NEXT_POINT = /(?<=[。；;]\s?)(?=[二三四五六七八九十]是|[（(]\d{1,2}[）)])/u
@@ -30,11 +30,11 @@ const SIGNED = /^[\dx〇○零一二三四五六七八九]{4}年.{1,3}月(?:.{1,
 function rankOf(text: string, isNumbered: boolean): number {
   if (POINT.test(text)) return 3
   if (/^[（(]\d/u.test(text)) return 2
-  return Number(isNumbered || withoutNumber(text) !== text)
+  return Number(isNumbered || withoutTitleNumber(text) !== text)
 }
 
 /** A piece's offset is a part of its key. */
-function piecesOf(line: Line, next: Line | undefined): Piece[] {
+function piecesOf(line: BaselineLine, next: BaselineLine | undefined): Piece[] {
   if (line.type === 'signature' || line.type === 'monthlyItem' || line.text === '') return []
   if (line.type === 'row') {
     const cells = line.cells.filter(({ heading }) => WORK_COLUMN.test(toSimplified(heading)))
@@ -75,7 +75,12 @@ function hasBecomeItem(sentence: string, items: readonly MonthlyItem[]): boolean
 }
 
 /** Whether these dropped words are a measure's. A goal that is only a part of its `sentence` leaves the work. */
-function isDropped({ kind, quote }: Dropped, line: Line, sentence: string, title: string | null): boolean {
+function isDropped(
+  { kind, quote }: Dropped,
+  line: BaselineLine,
+  sentence: string,
+  title: string | null,
+): boolean {
   const [words, own] = [bare(withoutLabelled(quote)), bare(withoutLabelled(sentence))]
   if (words === '') return false
   if (line.type === 'goal' || (line.type === 'row' && kind === 'item') || words.includes(own)) return true
@@ -86,10 +91,10 @@ function isDropped({ kind, quote }: Dropped, line: Line, sentence: string, title
 }
 
 /** Every paragraph or point of the plan. Those that name work, and are not yet a goal or an item, are proposed as rows. */
-export function measuresOf(plan: Plan, lines: readonly Line[]): Measure[] {
+export function measuresOf(plan: Plan, lines: readonly BaselineLine[]): Measure[] {
   const { lang, sections, goals, monthly, review } = plan
   const themeOf = themeFinder(sections)
-  const inBudget = budgetLines(plan, lines)
+  const inBudget = linesInBudget(plan, lines)
   const dropped = Map.groupBy(plan.dropped ?? [], ({ block }) => block)
   const pieces = lines.flatMap((line, index) => piecesOf(line, lines[index + 1]))
   const bySection = Map.groupBy(pieces, ({ line }) => line.section)
@@ -101,7 +106,7 @@ export function measuresOf(plan: Plan, lines: readonly Line[]): Measure[] {
 
   return pieces.map(({ line, offset, text, rank }, index): Measure => {
     const { block, section } = line
-    const quote = withoutNumber(text).trim()
+    const quote = withoutTitleNumber(text).trim()
     const next = pieces[index + 1]
     const siblings = bySection.get(section) ?? []
     if (SIGNED.test(quote)) signedIn = section
@@ -116,7 +121,7 @@ export function measuresOf(plan: Plan, lines: readonly Line[]): Measure[] {
     const isInWork = themeOf(section?.block ?? null).theme.every(
       ({ kind, heading }) =>
         !NO_WORK.has(kind) &&
-        !FRONT_MATTER.test(toSimplified(withoutNumber(heading))) &&
+        !FRONT_MATTER.test(toSimplified(withoutTitleNumber(heading))) &&
         !(kind === 'organisation' && DUTIES.test(toSimplified(heading))),
     )
     const needsNumber = section

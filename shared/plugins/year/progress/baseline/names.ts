@@ -6,7 +6,7 @@ import { fieldsIn, isOwnField, withoutLabelled } from '#shared/plan/fields/field
 import { pattern, toSimplified, withFlags, words } from '#shared/reading/reader/text.ts'
 import type { Baseline, TrackedGoal, TrackedItem, TrackedMeasure } from '#shared/record/progress/baseline.ts'
 import { formatFigure } from '../format.ts'
-import { headingTitle, masked, strip, withoutNumber } from './titles.ts'
+import { headingTitle, masked, strip, withoutTitleNumber } from './titles.ts'
 
 /** 我会将, 工会要, 力争: words that only say that the work is still to come. */
 const INTENTION = pattern`
@@ -29,7 +29,7 @@ const SENTENCE_END =
 
 function nameOf(text: string): string {
   const line = text.replace(/(?<=\p{Script=Han})\n+|\n+(?=\p{Script=Han})/gu, '').replace(/\s+/gu, ' ')
-  const name = strip(strip(withoutNumber(line).trim(), ASSIGNMENTS), INTENTION)
+  const name = strip(strip(withoutTitleNumber(line).trim(), ASSIGNMENTS), INTENTION)
     .replace(ENGLISH_INTENTION, (_, first: string) => first.toUpperCase())
     .replace(/^[\s,，、:：]+|[\s,，、:：;；。.]+$/gu, '')
   // Text from the web has half-width marks.

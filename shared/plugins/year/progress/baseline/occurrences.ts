@@ -24,7 +24,7 @@ export function keyed(item: MonthlyItem, key: string, spans: readonly DaySpan[])
 }
 
 /** Every time an item is due, in order; at least once. */
-export const occurrencesOf = (item: MonthlyItem, key: string, range: MonthRange): Occurrence[] =>
+export const scheduledOccurrences = (item: MonthlyItem, key: string, range: MonthRange): Occurrence[] =>
   keyed(item, key, repeatsOf(item, range))
 
 /** Gives the occurrences the keys that they have in another year: by their month, with or without its year. */

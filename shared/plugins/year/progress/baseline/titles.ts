@@ -29,7 +29,7 @@ const BRACKETED = /[（(][^（()）]*(?:[）)]|$)/gu
 const NUMBER =
   /^\s*(?:[-•·*~]|[（(][\d一二三四五六七八九十]{1,2}[）)][、.]?|(?:\d{1,2}(?:\.\d{1,2})*|[一二三四五六七八九十]{1,3}|[壹贰貳叁參肆伍陆陸柒捌玖拾])[、.．）)](?!\d)|[一二三四五六七八九十]是|[一二三四五六七八九十](?=要))\s*/u
 
-export const withoutNumber = (text: string): string => text.replace(NUMBER, '')
+export const withoutTitleNumber = (text: string): string => text.replace(NUMBER, '')
 
 /** Simplified, and with what is quoted blanked out, at the same length. */
 export const masked = (text: string): string =>
@@ -82,8 +82,8 @@ const withClosedQuotes = (text: string): string =>
   )
 
 const clausesIn = (text: string): string[] =>
-  split(strip(withoutNumber(withClosedQuotes(text.slice(0, MAX_TEXT))), BRACKETED), CLAUSE_END)
-    .map((clause) => trimmed(withoutNumber(clause).replace(/\s+(?=\p{Script=Han})/gu, '')))
+  split(strip(withoutTitleNumber(withClosedQuotes(text.slice(0, MAX_TEXT))), BRACKETED), CLAUSE_END)
+    .map((clause) => trimmed(withoutTitleNumber(clause).replace(/\s+(?=\p{Script=Han})/gu, '')))
     .filter((clause) => clause.length > 1 && !/^[\d月日号號—–~-]+$/u.test(clause))
     .slice(0, MAX_CLAUSES)
 
@@ -115,7 +115,7 @@ function finished(title: string): string {
 }
 
 function englishTitle(text: string): string {
-  const [sentence = ''] = withoutNumber(text)
+  const [sentence = ''] = withoutTitleNumber(text)
     .replace(/\s*\([^()]*\)/gu, '')
     .split(/(?<!\b(?:Mr|Mrs|Ms|Dr|Prof|No|e\.g|i\.e))\.(?:\s|$)|;/u)
   const plain = sentence.replace(
@@ -154,7 +154,7 @@ const scoreOf = (clause: string, index: number): number =>
 /** The clause that names a paragraph's work; null if none does, as in a slogan. */
 export function measureTitle(text: string): string | null {
   if (!HAN.test(text)) return englishTitle(text) || null
-  const [sentence = ''] = split(withoutNumber(text), /[。：:]|(?<=^以...)[，,](?![^，,。]{0,8}为)/gu)
+  const [sentence = ''] = split(withoutTitleNumber(text), /[。：:]|(?<=^以...)[，,](?![^，,。]{0,8}为)/gu)
   // A short opening sentence is a run-in heading: 铸师魂。
   const isHeading = sentence.length <= 8 && text.length > 2 * sentence.length && !/[，,]/u.test(sentence)
   if (
@@ -210,7 +210,7 @@ const CONTAINER =
 
 /** The work that a heading names, if any. */
 export function headingTitle(heading: string): string | null {
-  const text = withoutNumber(heading).replace(/^[、\s]+|[。：:\s]+$/gu, '')
+  const text = withoutTitleNumber(heading).replace(/^[、\s]+|[。：:\s]+$/gu, '')
   if (!HAN.test(text) || CONTAINER.test(toSimplified(text))) return null
   return text.length <= 8 ? finished(text) : measureTitle(text)
 }
@@ -228,7 +228,7 @@ export function itemTitle(item: MonthlyItem, heading: string): string {
 /** A goal keeps its figure and loses its lead-in: 力争, 确保. */
 export function goalTitle(quote: string): string {
   if (!HAN.test(quote)) return englishTitle(quote) || quote
-  const text = strip(strip(withoutNumber(quote), BRACKETED), /^(?:在|针对)(?=.*的基础上$)|的基础上$/gu)
+  const text = strip(strip(withoutTitleNumber(quote), BRACKETED), /^(?:在|针对)(?=.*的基础上$)|的基础上$/gu)
   return finished(trimmed(text)) || quote
 }
 

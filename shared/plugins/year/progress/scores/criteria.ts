@@ -2,7 +2,7 @@ import { narrow } from '#shared/plan/numbering/numerals.ts'
 import type { Goal, Plan } from '#shared/plan/plan.ts'
 import type { Criterion } from '#shared/record/progress/baseline.ts'
 import { carryKeys, numberer } from '../baseline/carryKeys.ts'
-import type { Line } from '../baseline/lines.ts'
+import type { BaselineLine } from '../baseline/lines.ts'
 import { readCriteria } from './readCriteria.ts'
 import { hasScoreSheet, namesHome } from './scheme.ts'
 
@@ -14,7 +14,7 @@ const POINTS = /[（(]\s*(\d{1,3}(?:\.\d)?)\s*(?:分|points?)\s*[）)]/iu
 const POINTS_HEADING = /分值|[标標][准準]分|[满滿]分|配分|points/iu
 const TOTAL = /^\s*(?:[合总總小][计計分]|total)/iu
 
-function scoredRow(line: Line): Row | null {
+function scoredRow(line: BaselineLine): Row | null {
   const { block, text } = line
   if (TOTAL.test(text)) return null
   if (line.type === 'row') {
@@ -28,15 +28,19 @@ function scoredRow(line: Line): Row | null {
 }
 
 /** A heading's points are a subtotal if the next scored line is inside its section. */
-function isSubtotal(heading: Line, following: readonly Line[]): boolean {
-  const endsSection = ({ type, section }: Line): boolean =>
+function isSubtotal(heading: BaselineLine, following: readonly BaselineLine[]): boolean {
+  const endsSection = ({ type, section }: BaselineLine): boolean =>
     type === 'heading' && (section?.level ?? 0) <= (heading.section?.level ?? 0)
   const next = following.find((line) => endsSection(line) || scoredRow(line) !== null)
   return next !== undefined && !endsSection(next)
 }
 
 /** The lines that state points or, without any, its goals and items. */
-function firstReading({ title, monthly }: Plan, goals: readonly Goal[], lines: readonly Line[]): Row[] {
+function firstReading(
+  { title, monthly }: Plan,
+  goals: readonly Goal[],
+  lines: readonly BaselineLine[],
+): Row[] {
   if (!namesHome(title)) return []
   const stated = lines.flatMap((line, index) => {
     const row = scoredRow(line)
@@ -50,13 +54,13 @@ function firstReading({ title, monthly }: Plan, goals: readonly Goal[], lines: r
 /** Keys of the first reading start with s, and the others with c. */
 export const isFirstReading = ({ key }: Criterion): boolean => key.startsWith('s')
 
-export const isCurrent = ({ removed, superseded }: Criterion): boolean => !removed && !superseded
+export const isCurrentCriterion = ({ removed, superseded }: Criterion): boolean => !removed && !superseded
 
 /** The criteria of one adopted version. A row that both readings find has the first reading's key. */
 export function criteriaOf(
   plan: Plan,
   goals: readonly Goal[],
-  lines: readonly Line[],
+  lines: readonly BaselineLine[],
   version: number,
 ): Criterion[] {
   if (!hasScoreSheet(plan.title)) return []

@@ -1,5 +1,5 @@
 import type { Plan } from '#shared/plan/plan.ts'
-import { formatDay } from '../format.ts'
+import { formatReportDay } from '../format.ts'
 import type { Progress } from '../rollUp.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 
@@ -12,7 +12,11 @@ export function reportLabeller(
     [...rows, ...hidden, ...work].map(({ key, title }) => [key, title]),
   )
   return ({ id, date, asPlanned, work: key, goal, note }) =>
-    [asPlanned ? date.slice(0, 7) : formatDay(date, lang), titles.get(key ?? id) ?? titles.get(goal), note]
+    [
+      asPlanned ? date.slice(0, 7) : formatReportDay(date, lang),
+      titles.get(key ?? id) ?? titles.get(goal),
+      note,
+    ]
       .filter(Boolean)
       .join(' · ')
 }

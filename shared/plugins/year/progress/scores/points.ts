@@ -41,7 +41,7 @@ export function scoredClauses(text: string): Scored[] {
 }
 
 /** One of `count` even shares: whole numbers where possible, the larger ones first. */
-export const shareOf = (total: number, count: number, index: number): number =>
+export const evenShare = (total: number, count: number, index: number): number =>
   Number.isInteger(total) && total >= count
     ? Math.ceil((total - index) / count)
     : Math.max(0.1, Math.floor((total / count) * 10) / 10)

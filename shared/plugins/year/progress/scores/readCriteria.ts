@@ -1,9 +1,9 @@
 import type { Section } from '#shared/plan/plan.ts'
-import type { Line } from '../baseline/lines.ts'
+import type { BaselineLine } from '../baseline/lines.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
-import { parsePoints, scoredClauses, shareOf } from './points.ts'
+import { parsePoints, scoredClauses, evenShare } from './points.ts'
 
-type Candidate = { line: Line; text: string; group: string; points: number | null }
+type Candidate = { line: BaselineLine; text: string; group: string; points: number | null }
 
 const POINTS = /分值|[标標][准準]分|[满滿]分|配分|基[本础礎]分|[权權]重|^分[数數]$|points|marks|weight/iu
 const NOT_TEXT =
@@ -16,7 +16,7 @@ const TOTAL = /^\s*(?:[合总總小]\s*[计計分]|(?:sub)?total)/iu
 const withoutPoints = (text: string): string => scoredClauses(text)[0]?.text ?? text
 
 /** The criteria in a run of table rows. A merged or empty cell of the group's column continues the group above. */
-function tableRows(lines: readonly Line[]): Candidate[] {
+function tableRows(lines: readonly BaselineLine[]): Candidate[] {
   const rows: Candidate[] = []
   const headings = [
     ...new Set(
@@ -65,7 +65,7 @@ const MIN_MEASURES = 3
 const MAX_LABEL_LENGTH = 48
 
 /** A line with the headings and numbered lead-ins that it is under, outermost first. */
-type Node = { line: Line; text: string; style: string; parents: Node[]; children: Node[] }
+type Node = { line: BaselineLine; text: string; style: string; parents: Node[]; children: Node[] }
 
 const styleOf = (text: string): string =>
   (NUMBER.exec(text)?.[0] ?? '')
@@ -80,7 +80,7 @@ const isHeading = ({ line }: Node): boolean => line.type === 'heading'
 const levelOf = ({ line }: Node): number => line.section?.level ?? 0
 
 /** Headings nest by level, and numbered lines under a line that is numbered in another style. */
-function outline(lines: readonly Line[]): Node[] {
+function outline(lines: readonly BaselineLine[]): Node[] {
   let open: Node[] = []
   return lines.flatMap((line) => {
     if (line.text === '' || (line.type === 'heading' && line.section?.block !== line.block)) return []
@@ -136,7 +136,7 @@ function statedRows(node: Node): Candidate[] {
   const leaves = leavesOf(node)
   if (first && rest.length === 0 && leaves.length > 1)
     return leaves.map((leaf, index) =>
-      candidate(leaf, leaf.text, shareOf(first.points, leaves.length, index)),
+      candidate(leaf, leaf.text, evenShare(first.points, leaves.length, index)),
     )
   // 组织建设（30分）：按期换届（10分）；台账齐全（20分）
   const isSubtotal = rest.length > 1 && /^[：:]/u.test(rest[0]?.text ?? '')
@@ -149,8 +149,8 @@ function statedRows(node: Node): Candidate[] {
   return clauses.map(({ text, points }) => candidate(node, text + detail, points))
 }
 
-function rowsOfTables(lines: readonly Line[]): Candidate[] {
-  const tables: Line[][] = [[]]
+function rowsOfTables(lines: readonly BaselineLine[]): Candidate[] {
+  const tables: BaselineLine[][] = [[]]
   for (const line of lines)
     if (line.type === 'row') tables.at(-1)?.push(line)
     else tables.push([])
@@ -164,7 +164,7 @@ const isAboutWork = ({ kind, heading }: Section): boolean =>
   (kind === 'measures' || kind === 'other') && !PROCEDURE.test(heading)
 
 /** In the order of the text. `fewest` is how many rows plain measures must give to stand in for criteria. */
-export function readCriteria(lines: readonly Line[], fewest: number): Candidate[] {
+export function readCriteria(lines: readonly BaselineLine[], fewest: number): Candidate[] {
   const nodes = outline(lines)
   const tabled = rowsOfTables(lines)
   const stated = [...nodes.flatMap(statedRows), ...tabled.filter(({ points }) => points !== null)]

@@ -1,7 +1,7 @@
 /** Groups the tokens of a time into dates, and gives each what it shares with its neighbours: 3—5月, 4–6 June. */
 import type { Span } from '../../text/clauses.ts'
 import { pattern, withFlags } from '../../text/patterns.ts'
-import { MONTH } from './months.ts'
+import { ENGLISH_MONTH } from './months.ts'
 import type { DateParts, TimeToken } from './rules.ts'
 
 export type ListedDate = DateParts & {
@@ -92,7 +92,7 @@ function isCoherent({
   return nth === undefined && (hasHour || (days > 0 && qualifier !== 'during'))
 }
 
-const NAMES_MONTH = withFlags('i', pattern`\b${MONTH}`)
+const NAMES_MONTH = withFlags('i', pattern`\b${ENGLISH_MONTH}`)
 const QUARTER = /季|\bQ\d|quarter/iu
 
 /** Null unless every token has its place. */
@@ -130,11 +130,11 @@ export function dateListOf(tokens: readonly (TimeToken & Span)[], text: string):
     narrowToPart(date)
   }
   const kinds = new Set(
-    dates.map((date) => ((date.months ?? date.lunar) ? 'month' : isYear(date) ? 'year' : 'day')),
+    dates.map((date) => ((date.months ?? date.lunar) ? 'month' : isWholeYear(date) ? 'year' : 'day')),
   )
   return kinds.size === 1 && dates.every(isCoherent) ? dates : null
 }
 
 /** 全年, 2028年. */
-export const isYear = ({ months, lunar, year, isAllYear }: DateParts): boolean =>
+export const isWholeYear = ({ months, lunar, year, isAllYear }: DateParts): boolean =>
   (months ?? lunar) === undefined && (year ?? isAllYear) !== undefined

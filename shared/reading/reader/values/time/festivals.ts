@@ -1,4 +1,4 @@
-import { FESTIVALS as LUNAR } from '#shared/plan/calendar/lunar.ts'
+import { LUNAR_FESTIVALS } from '#shared/plan/calendar/lunar.ts'
 import { oneOf, words } from '../../text/patterns.ts'
 
 /**
@@ -48,11 +48,11 @@ export const FESTIVALS = [
   festival('圣诞', on(12, 25), /[圣耶]誕|(?:christ|x)mas(?: day)?/u),
   festival('boxing day', on(12, 26)),
   festival('跨年夜', on(12, 31), /new year['’]?s eve/u),
-  festival('春节', { lunar: LUNAR.spring.date }, /(?:chinese|lunar) new year|spring festival/u),
-  festival('元宵', { lunar: LUNAR.lantern.date }, /lantern festival/u),
-  festival('端午', { lunar: LUNAR.dragonBoat.date }, /dragon boat festival/u),
+  festival('春节', { lunar: LUNAR_FESTIVALS.spring.date }, /(?:chinese|lunar) new year|spring festival/u),
+  festival('元宵', { lunar: LUNAR_FESTIVALS.lantern.date }, /lantern festival/u),
+  festival('端午', { lunar: LUNAR_FESTIVALS.dragonBoat.date }, /dragon boat festival/u),
   festival('七夕', { lunar: [7, 7] }),
-  festival('中秋', { lunar: LUNAR.midAutumn.date }, /mid-autumn festival/u),
-  festival('重阳', { lunar: LUNAR.doubleNinth.date }),
+  festival('中秋', { lunar: LUNAR_FESTIVALS.midAutumn.date }, /mid-autumn festival/u),
+  festival('重阳', { lunar: LUNAR_FESTIVALS.doubleNinth.date }),
 ]
 export const HONOURED = words`劳动 妇女 青年 护士 儿童 建[党军] 教师 国庆`

@@ -5,7 +5,7 @@ import { DAY_NUMBER } from './months.ts'
 import { NUMBER_WORD } from '../englishNumbers.ts'
 import { parseTime } from '../time.ts'
 import { CLOCK, NTH, WEEKDAY, weekdayNumber } from './rules.ts'
-import { hasBalancedBrackets, numberOf, tokenRule, tokensOf } from './tokens.ts'
+import { hasBalancedBrackets, dateNumberOf, tokenRule, timeTokensOf } from './tokens.ts'
 
 export type Recurrence = NonNullable<MonthlyItem['recurrence']>
 
@@ -43,7 +43,7 @@ function interval(unit = '', length = '1'): Token | null {
     ? 0.5
     : /[单双隔]|other|second|alternate|bi/iu.test(length)
       ? 2
-      : numberOf(length)
+      : dateNumberOf(length)
   const every = INTERVALS.find(([name]) => name.test(unit))?.[1][count]
   // A year has two semesters, but two, three or four terms.
   return every
@@ -105,7 +105,7 @@ export const FREQUENCY_RULES = [
     () => ({ isUncounted: true }),
   ),
   rule('三次', pattern`(各)?(${COUNT}) ?(?:${OCCASION}(?:以上)?|times\b|x\b)`, ([, each, count]) =>
-    each ? (numberOf(count) === 1 ? {} : null) : { parts: { times: numberOf(count) } },
+    each ? (dateNumberOf(count) === 1 ? {} : null) : { parts: { times: dateNumberOf(count) } },
   ),
   rule('twice-yearly', /twice[- ]yearly|bi-?annual(?:ly)?/u, () => interval('year', 'half')),
   rule('semi-monthly', /semi-?monthly/u, () => ({ parts: { every: 'month', times: 2 } })),
@@ -203,13 +203,13 @@ function recurrenceOf(tokens: readonly Token[], text: string): Recurrence | null
 
 /** The frequency that is all of a text. */
 export function wholeFrequency(text: string): Recurrence | null {
-  const tokens = tokensOf(text, FREQUENCY_RULES, null)
+  const tokens = timeTokensOf(text, FREQUENCY_RULES, null)
   return tokens.at(-1)?.end === text.length ? recurrenceOf(tokens, text) : null
 }
 
 /** The longest frequency that a text starts with. It ends before a verb, and goes past a comma only to an exception. */
 export function leadingFrequency(text: string): Recurrence | null {
-  const tokens = tokensOf(text, FREQUENCY_RULES, null)
+  const tokens = timeTokensOf(text, FREQUENCY_RULES, null)
   const stop = tokens.findIndex(({ start, isLink }, at) => {
     const next = tokens[at + 1]
     return (

@@ -10,8 +10,8 @@ export const MONTH_NUMBER = oneOf(
 export const MONTH_COUNT = /[两兩][个個]?月|三[个個]月/u
 export const DAY_NUMBER = /[0-3]?\d|[二三]?十[一二三四五六七八九]?|[一二三四五六七八九]/u
 /** Joins the ends of a range of months or days. */
-export const RANGE = /(?:[-—–~～－]{1,4}|[至到])(?:[次翌来明]年)?/u
-const RANGE_START = pattern`^\d{1,2} ?月? ?${RANGE}`
+export const DATE_RANGE_JOINER = /(?:[-—–~～－]{1,4}|[至到])(?:[次翌来明]年)?/u
+const RANGE_START = pattern`^\d{1,2} ?月? ?${DATE_RANGE_JOINER}`
 
 /**
  * The length of a list number that looks like a month: 3、四月, 三、4月 and 7、9月. Consecutive numbers in the same
@@ -34,7 +34,7 @@ const NAMES = words`
   Jan(?:uary)? Feb(?:ruary)? Mar(?:ch)? Apr(?:il)? May June? July? Aug(?:ust)? Sept?(?:ember)? Oct(?:ober)?
   Nov(?:ember)? Dec(?:ember)?`
 /** June or JUNE. */
-export const MONTH = pattern`${[NAMES, NAMES.map((name) => name.toUpperCase())]}(?![A-Za-z])\.?`
+export const ENGLISH_MONTH = pattern`${[NAMES, NAMES.map((name) => name.toUpperCase())]}(?![A-Za-z])\.?`
 const MONTH_PATTERNS = NAMES.map((name) => withFlags('i', `^${name}(?![A-Za-z])`))
 
-export const monthOf = (name: string): number => MONTH_PATTERNS.findIndex((month) => month.test(name)) + 1
+export const monthOfName = (name: string): number => MONTH_PATTERNS.findIndex((month) => month.test(name)) + 1

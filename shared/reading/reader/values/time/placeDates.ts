@@ -8,7 +8,7 @@ import {
   monthOf,
   yearOf,
 } from '#shared/plan/calendar/days.ts'
-import { daysOf } from '#shared/plan/calendar/namedDays.ts'
+import { daysOnWeekdays } from '#shared/plan/calendar/namedDays.ts'
 import { daySpan, type MonthRange, parseDate, PART_DAYS, placeMonth } from '#shared/plan/calendar/spans.ts'
 import { solarDate } from '#shared/plan/calendar/lunar.ts'
 import type { ListedDate } from './dateList.ts'
@@ -22,7 +22,7 @@ function daysIn(month: MonthIndex, date: ListedDate): readonly [number, number] 
   if (day !== undefined) return day > length ? null : day < 0 ? [length, length] : [day, day]
   if (nth === undefined) return part ? PART_DAYS[part] : [1, 31]
   if (weekday === undefined) return nth < 0 ? [length - 6, length] : [7 * nth - 6, 7 * nth]
-  const found = daysOf(month, [weekday]).at(nth < 0 ? nth : nth - 1)
+  const found = daysOnWeekdays(month, [weekday]).at(nth < 0 ? nth : nth - 1)
   return found === undefined ? null : [found, found]
 }
 
@@ -82,7 +82,7 @@ export function placeDates(
   return spans
 }
 
-export const monthsIn = (spans: readonly DaySpan[]): number[] => [
+export const monthsOfSpans = (spans: readonly DaySpan[]): number[] => [
   ...new Set(
     spans.flatMap(({ first, last }) =>
       Array.from({ length: Math.min(12, last.month - first.month + 1) }, (_, at) =>

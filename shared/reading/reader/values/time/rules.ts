@@ -2,12 +2,12 @@
 import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import type { Part } from '#shared/plan/plan.ts'
 import { oneOf, pattern, words } from '../../text/patterns.ts'
-import { DAY_NUMBER, MONTH, MONTH_COUNT, MONTH_NUMBER, monthOf } from './months.ts'
+import { DAY_NUMBER, ENGLISH_MONTH, MONTH_COUNT, MONTH_NUMBER, monthOfName } from './months.ts'
 import { type DateOrder, NUMERIC_DATE, numericDates } from './numericDates.ts'
 import { FESTIVALS, HONOURED } from './festivals.ts'
 import { ENGLISH_QUARTER, quarterMonths, YEAR_PARTS } from './yearParts.ts'
-import { FULL_YEAR, MINGUO_OFFSET, YEAR, yearOf } from './years.ts'
-import { numberOf, tokenRule } from './tokens.ts'
+import { FULL_YEAR, MINGUO_OFFSET, YEAR, yearOfDigits } from './years.ts'
+import { dateNumberOf, tokenRule } from './tokens.ts'
 
 /** What the whole plan settles: see phrases/conventions.ts. */
 export type TimeConventions = { isEnglish?: boolean; dateOrder?: DateOrder | null; firstMonth?: number }
@@ -66,7 +66,7 @@ export const NTH = oneOf(
 const ordinalOf = (word = ''): number =>
   /最后|last/iu.test(word)
     ? -1
-    : ORDINALS.indexOf(word.toLowerCase()) + 1 || numberOf(/\d+|[一二三四]/u.exec(word)?.[0] ?? '1')
+    : ORDINALS.indexOf(word.toLowerCase()) + 1 || dateNumberOf(/\d+|[一二三四]/u.exec(word)?.[0] ?? '1')
 
 const HOUR = /2[0-4]|[01]?\d|二十[一二三四]?|十?[一二三四五六七八九]|[十两零]/u
 const MINUTE = /[0-5]?\d|[二三四五]?十[一二三四五六七八九]?|零?[一二三四五六七八九]/u
@@ -126,16 +126,20 @@ export const TIME_RULES = [
   rule('6/2028', pattern`(?<![\d./-])(1[0-2]|0?[1-9])/(${FULL_YEAR})`, ([, month, year]) => ({
     date: { year: Number(year), months: [Number(month)] },
   })),
-  rule('4-Jun-28', pattern`(\d\d?)([-/])(${MONTH})\2(?:20)?([123]\d)\b`, ([, day, , name = '', year]) => ({
-    date: { year: 2000 + Number(year), months: [monthOf(name)], day: Number(day) },
-    spelled: `${spellDay(monthOf(name), Number(day), true)} 20${year}`,
-  })),
+  rule(
+    '4-Jun-28',
+    pattern`(\d\d?)([-/])(${ENGLISH_MONTH})\2(?:20)?([123]\d)\b`,
+    ([, day, , name = '', year]) => ({
+      date: { year: 2000 + Number(year), months: [monthOfName(name)], day: Number(day) },
+      spelled: `${spellDay(monthOfName(name), Number(day), true)} 20${year}`,
+    }),
+  ),
   // A spreadsheet also writes October 2027 as Oct-27, which therefore stays words.
   rule(
     '2-Oct',
-    pattern`^(?:(\d\d?)-(${MONTH})|(${MONTH})-([01]?\d))$`,
+    pattern`^(?:(\d\d?)-(${ENGLISH_MONTH})|(${ENGLISH_MONTH})-([01]?\d))$`,
     ([, dayBefore, nameAfter, nameBefore = '', dayAfter]) => {
-      const [month, day] = [monthOf(nameAfter ?? nameBefore), Number(dayBefore ?? dayAfter)]
+      const [month, day] = [monthOfName(nameAfter ?? nameBefore), Number(dayBefore ?? dayAfter)]
       return { date: { months: [month], day }, spelled: spellDay(month, day, true) }
     },
   ),
@@ -143,7 +147,7 @@ export const TIME_RULES = [
     '2028年',
     pattern`(${YEAR}) ?${YEAR_SUFFIX}|(?:, ?)?(${FULL_YEAR})(?!\d| ?年)`,
     ([, year, bare = '']) => ({
-      date: { year: yearOf(year ?? bare) || 'any' },
+      date: { year: yearOfDigits(year ?? bare) || 'any' },
     }),
   ),
   rule('民國117年', pattern`(?:民国)?(1[0-3]\d)(?: ?${YEAR_SUFFIX}|[./-](?=\d\d?[./-]\d))`, ([, year]) => ({
@@ -175,7 +179,7 @@ export const TIME_RULES = [
     '农历八月十五',
     pattern`(?:[农阴][历曆]|(?=[正冬腊臘]|.{1,2}月[初廿][一二三四五六七八九十]))([正冬腊臘]|${MONTH_NUMBER})月初?(廿[一二三四五六七八九]|${DAY_NUMBER})[日号]?`,
     ([, month = '', day]) => {
-      const lunar = [LUNAR_MONTHS[month] ?? numberOf(month), numberOf(day)] as const
+      const lunar = [LUNAR_MONTHS[month] ?? dateNumberOf(month), dateNumberOf(day)] as const
       // Not every lunar month has a thirtieth, and the table is looked up by a solar date.
       return lunar[1] > 0 && lunar[1] < (lunar[0] === 2 ? 29 : 30) ? { date: { lunar } } : null
     },
@@ -195,9 +199,9 @@ export const TIME_RULES = [
     ([, first, second], conventions) => monthAndDay(Number(first), Number(second), conventions),
   ),
   rule('三月份', pattern`(${MONTH_NUMBER})\s*(?:月(?:\s*份)?|${MONTH_COUNT})`, ([, month]) => ({
-    date: { months: [month === '元' ? 1 : numberOf(month?.replace(' ', ''))] },
+    date: { months: [month === '元' ? 1 : dateNumberOf(month?.replace(' ', ''))] },
   })),
-  rule('March', MONTH, ([name = '']) => ({ date: { months: [monthOf(name)] } })),
+  rule('March', ENGLISH_MONTH, ([name = '']) => ({ date: { months: [monthOfName(name)] } })),
   rule('最后一天', /最后一[天日]|last day\b/u, () => ({ date: { day: -1 } })),
   rule(
     '第二个周六',
@@ -214,14 +218,14 @@ export const TIME_RULES = [
     }),
   ),
   rule('8日', pattern`(${DAY_NUMBER})(?: ?[日号]|(?:st|nd|rd|th)\b)`, ([, day]) => ({
-    date: { day: numberOf(day) },
+    date: { day: dateNumberOf(day) },
   })),
   rule('twenty-first', pattern`(?:(twenty|thirty)[- ])?(${ORDINALS})\b(?: day(?= of))?`, ([, tens, day]) => ({
-    date: { day: numberOf(tens) + ordinalOf(day) },
+    date: { day: dateNumberOf(tens) + ordinalOf(day) },
   })),
   // Without 日, 八月十五 may be a lunar date.
   rule('8', pattern`(?:(?<!月)|(?=\d|.{1,3}(?:、|${TO})))${DAY_NUMBER}(?!\d)`, ([number]) => ({
-    date: { number: numberOf(number) },
+    date: { number: dateNumberOf(number) },
   })),
   // Two thirds of a month are no one `part`.
   rule('中下旬', /[上中]、?[上中下]旬|[上下]半月/u, () => ({ date: {} })),

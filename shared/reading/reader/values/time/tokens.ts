@@ -1,12 +1,12 @@
 /** Splits a time or a frequency into tokens, skipping nothing but white space. */
-import { narrow, valueOf } from '#shared/plan/numbering/numerals.ts'
-import { type Part, withFlags } from '../../text/patterns.ts'
+import { narrow, numeralValue } from '#shared/plan/numbering/numerals.ts'
+import { type PatternPart, withFlags } from '../../text/patterns.ts'
 import type { Span } from '../../text/clauses.ts'
 import { englishValue } from '../englishNumbers.ts'
 import { toSimplified } from '../../text/toSimplified.ts'
 
 /** A longer value is kept as words, which bounds the work on any input. */
-export const MAX_VALUE_LENGTH = 120
+export const MAX_TIME_LENGTH = 120
 
 /** `read` takes the match and its groups, and gives null to pass it on to the next rule. */
 type Read<T, Context> = (groups: readonly (string | undefined)[], context: Context) => T | null
@@ -14,17 +14,17 @@ export type TokenRule<T, Context = null> = { example: string; pattern: RegExp; r
 
 export const tokenRule = <T, Context = null>(
   example: string,
-  wording: Part,
+  wording: PatternPart,
   read: Read<T, Context>,
 ): TokenRule<T, Context> => ({ example, pattern: withFlags('iy', wording), read })
 
 /** The tokens that a text starts with. At each position the first rule that matches wins. */
-export function tokensOf<T, Context>(
+export function timeTokensOf<T, Context>(
   written: string,
   rules: readonly TokenRule<T, Context>[],
   context: Context,
 ): (T & Span)[] {
-  const text = toSimplified(narrow(written.slice(0, MAX_VALUE_LENGTH)))
+  const text = toSimplified(narrow(written.slice(0, MAX_TIME_LENGTH)))
   const tokenAt = (start: number): (T & Span) | null => {
     for (const { pattern, read } of rules) {
       pattern.lastIndex = start
@@ -48,5 +48,5 @@ export const hasBalancedBrackets = (text: string): boolean =>
   !/[（()）]/u.test(text.replace(/[（(][^（()）]*[)）]/gu, ''))
 
 /** 12, 十二, 廿三, twelve. */
-export const numberOf = (written = ''): number =>
-  valueOf(written.replace('廿', '二十')) || englishValue(written)
+export const dateNumberOf = (written = ''): number =>
+  numeralValue(written.replace('廿', '二十')) || englishValue(written)

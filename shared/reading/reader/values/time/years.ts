@@ -1,4 +1,4 @@
-import { valueOf } from '#shared/plan/numbering/numerals.ts'
+import { numeralValue } from '#shared/plan/numbering/numerals.ts'
 import { oneOf } from '../../text/patterns.ts'
 
 export const FULL_YEAR = /(?:19|20)\d\d/u
@@ -11,8 +11,8 @@ export const YEAR = oneOf(FULL_YEAR, MASKED_YEAR, CHINESE_YEAR)
 export const MINGUO_OFFSET = 1911
 
 /** The value of a year written digit by digit, in either script: 二〇二五, 一一二. */
-export const yearOf = (written: string): number | null =>
-  valueOf(
+export const yearOfDigits = (written: string): number | null =>
+  numeralValue(
     written.replace(
       /[一二三四五六七八九〇零○oOＯ]/gu,
       (digit) => `${Math.max('〇一二三四五六七八九'.indexOf(digit), 0)}`,
@@ -23,14 +23,14 @@ export const yearOf = (written: string): number | null =>
 export const yearsInDigits = (line: string): string =>
   line.replace(
     /二[〇零○0oOＯ][〇零○0oOＯ一二三四五六七八九]{2}(?=\s?(?:[年学]|[-—–~～至到]))/gu,
-    (year) => `${yearOf(year)}`,
+    (year) => `${yearOfDigits(year)}`,
   )
 
 /** The same for a Minguo year: 一一四学年度. */
 export const minguoInDigits = (line: string): string =>
   line.replace(
     /(?<![一二三四五六七八九〇零○])一[〇零○一二三四五六七八九]{2}(?=学?年)/u,
-    (year) => `${yearOf(year)}`,
+    (year) => `${yearOfDigits(year)}`,
   )
 
 export const twoDigits = (value: number | string): string => String(value).padStart(2, '0')

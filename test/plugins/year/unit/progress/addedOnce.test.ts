@@ -6,7 +6,7 @@ import { closeBaseline } from '#shared/plugins/year/progress/closing.ts'
 import { monthlyDigest } from '#shared/plugins/year/progress/digest.ts'
 import { canTick, doneAsPlanned } from '#shared/plugins/year/progress/doneAsPlanned.ts'
 import { type Progress, rollUp } from '#shared/plugins/year/progress/rollUp.ts'
-import type { Row } from '#shared/plugins/year/progress/rows.ts'
+import type { ProgressRow } from '#shared/plugins/year/progress/rows.ts'
 import { printedSentences } from '#shared/plugins/year/progress/sentence.ts'
 import { enteredFor, sheetOf } from '#shared/plugins/year/summary/factSheet.ts'
 import { isReadyToTick } from '#shared/plugins/year/view/readyToTick.ts'
@@ -31,7 +31,7 @@ const baseline = baselineOf(`2026年秋季学期工会工作计划
 `)
 const [walk, check] = ['健步走', '体检'].map((words) => workKeys(baseline, words)[0])
 const goal = baseline.goals[0]?.key
-const row = ({ rows }: Progress, words: string): Row =>
+const row = ({ rows }: Progress, words: string): ProgressRow =>
   rows.find(({ title }) => title.includes(words)) ?? expect.unreachable(words)
 const done = (content: Partial<ReportContent> = {}): ReportContent => ({
   date: '2026-10-20',
@@ -125,9 +125,9 @@ test.each([
   expect(totals(rollUp(closeBaseline(baseline, state, eventId(2)), state, []))).toEqual(wanted)
 })
 
-const ticked = (words: string, today: string): Row =>
+const ticked = (words: string, today: string): ProgressRow =>
   row(inTurn(...doneAsPlanned({ baseline }, [{ row: row(inTurn(), words), spent: 300 }], today)), words)
-const doneMonths = ({ occurrences }: Row): unknown[] =>
+const doneMonths = ({ occurrences }: ProgressRow): unknown[] =>
   occurrences.flatMap(({ status, span }) => (status === 'done' ? span?.first.slice(0, 7) : []))
 
 test('a tick marks only the times that have come, and a second one waits for the next', () => {

@@ -8,7 +8,7 @@ import { draftNextYear } from '#shared/plugins/year/nextYear/draft.ts'
 import { buildBaseline } from '#shared/plugins/year/progress/baseline/build.ts'
 import { formatSpending } from '#shared/plugins/year/progress/format.ts'
 import { createContext } from '#shared/plugins/year/summary/context.ts'
-import { tableOf } from '#shared/plugins/year/summary/table.ts'
+import { summaryTableLines } from '#shared/plugins/year/summary/table.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
@@ -55,7 +55,7 @@ const spend = (spent: number): ProgressEvent => reported({ date: '2027-03-08', s
 /** The line of 执行, the digest, the workbook and the binder, then the summary's rows about money. */
 function printed(frozen: FrozenPlan, ...events: ProgressEvent[]): string[] {
   const progress = yearOf(frozen, ...events)
-  const rows = tableOf(createContext(progress, 'year-end'), []).map((cells) => cells.join('|'))
+  const rows = summaryTableLines(createContext(progress, 'year-end'), []).map((cells) => cells.join('|'))
   return [formatSpending(progress.budget, '元', 'zh-Hans'), ...rows.filter((row) => row.startsWith('经费'))]
 }
 

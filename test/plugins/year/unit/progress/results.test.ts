@@ -6,7 +6,7 @@ import { monthlyDigest } from '#shared/plugins/year/progress/digest.ts'
 import { dueFor } from '#shared/plugins/year/progress/due.ts'
 import type { ProgressEvent } from '#shared/record/progress/events.ts'
 import { formatSpan, formatSpending } from '#shared/plugins/year/progress/format.ts'
-import { ownerLinker, type RosterEntry } from '#shared/plugins/year/progress/owners.ts'
+import { ownerLinker, type PossibleOwner } from '#shared/plugins/year/progress/owners.ts'
 import { INITIAL_STATE } from '#shared/record/reduce.ts'
 import {
   baselineOf,
@@ -20,7 +20,7 @@ import {
 
 const baseline = baselineOf(YEAR_PLAN)
 const [walk, checkUp] = ['健步走', '体检'].flatMap((words) => workKeys(baseline, words))
-const ROSTER = ['李红', '王芳', '李强'].map((name, index): RosterEntry => ({
+const ROSTER = ['李红', '王芳', '李强'].map((name, index): PossibleOwner => ({
   id: userId(index),
   name,
   role: index === 0 ? 'chair' : 'member',

@@ -8,7 +8,7 @@ import { dueFor } from '#shared/plugins/year/progress/due.ts'
 import type { ProgressEvent } from '#shared/record/progress/events.ts'
 import { formatChange, formatGoal } from '#shared/plugins/year/progress/format.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
-import type { Row } from '#shared/plugins/year/progress/rows.ts'
+import type { ProgressRow } from '#shared/plugins/year/progress/rows.ts'
 import { draftSummary } from '#shared/plugins/year/summary/draft.ts'
 import { baselineOf, eventId, progressOf, reported, userId, workKeys } from '../../../../harness/progress.ts'
 
@@ -32,7 +32,7 @@ const baseline = baselineOf(`2026年工会工作计划
 const after = (...events: ProgressEvent[]): Progress => progressOf(baseline, events)
 const fresh = after()
 
-function row({ rows, hidden }: Progress, words: string): Row {
+function row({ rows, hidden }: Progress, words: string): ProgressRow {
   const found = [...rows, ...hidden].find(({ originalTitle }) => originalTitle.includes(words))
   if (found === undefined) throw new Error(`no row for ${words}`)
   return found

@@ -6,15 +6,15 @@ import type { Baseline } from '#shared/record/progress/baseline.ts'
 import { buildBaseline } from '#shared/plugins/year/progress/baseline/build.ts'
 import { rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
-import type { PlanEventBody } from '#shared/record/subjects.ts'
+import type { SubjectEventBody } from '#shared/record/subjects.ts'
 import { baselineOf, eventId, reported, userId, versionOf, YEAR_PLAN } from '../../../../harness/progress.ts'
 import { importDoc } from '../../../../harness/exporting.ts'
 
-function progressOf(baseline: Baseline, ...bodies: PlanEventBody[]) {
+function progressOf(baseline: Baseline, ...bodies: SubjectEventBody[]) {
   const events = bodies.map((body, index) => ({ id: eventId(index), author: userId(0), at: index, body }))
   return rollUp(baseline, reduce(INITIAL_STATE, events).progress, [])
 }
-const sheetOf = (baseline: Baseline, ...bodies: PlanEventBody[]) => progressOf(baseline, ...bodies).scores
+const sheetOf = (baseline: Baseline, ...bodies: SubjectEventBody[]) => progressOf(baseline, ...bodies).scores
 const rowsOf = (baseline: Baseline) =>
   sheetOf(baseline)?.rows.map(({ group, text, points }) => `${group}|${text}|${points}`)
 const self = (row: string, value: number) => ({ kind: 'score-entered', row, column: 'self', value }) as const

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { z } from 'zod'
 import { sample } from '../../../../../server/plugins/demo/sample/command.ts'
-import { summary } from '../../../../../server/plugins/year/commands/summary.ts'
+import { summaryCommand } from '../../../../../server/plugins/year/commands/summary.ts'
 import { verifyLog } from '../../../../../server/cli/verifyLog.ts'
 import { PLUGINS } from '../../../../../server/plugins/index.ts'
 import { gongni } from '../../../../harness/command.ts'
@@ -18,9 +18,13 @@ test('the closed sample verifies, and `summary` prints its year and its first ha
   expect(out).toMatch(/^# 云溪实验学校工会\d{4}年工作总结\n/u)
   expect(out).toMatch(/走访困难教职工.*20户.*22户/u)
   expect(out).toMatch(/经费支出.*36000元.*33500元/u)
-  expect((await runCommand(summary, plan, '--priority', '办好夜校', ...data)).out).toContain('：办好夜校。')
+  expect((await runCommand(summaryCommand, plan, '--priority', '办好夜校', ...data)).out).toContain(
+    '：办好夜校。',
+  )
   const four = ['甲', '乙', '丙', '丁'].flatMap((text) => ['--highlight', text])
   expect(await gongni('summary', plan, ...four, ...data)).toMatchObject({ code: 2, out: '' })
-  expect((await runCommand(summary, plan, '--half-year', ...data)).out).toMatch(/走访困难教职工.*12户/u)
+  expect((await runCommand(summaryCommand, plan, '--half-year', ...data)).out).toMatch(
+    /走访困难教职工.*12户/u,
+  )
   expect(await gongni('summary', 'x'.repeat(22), ...data)).toMatchObject({ code: 1, out: '' })
 })
