@@ -29,6 +29,8 @@ const paragraphsOf = (docx: Uint8Array): string[] =>
     .map((xml) => xml.replace(/<[^>]*>/gu, ''))
     .filter(Boolean)
 
+const unnumbered = (name: string): string => name.replace(/^\d+ /u, '')
+
 describe('a793e3d', () => {
   const expected = releasedJson('a793e3d', 'expected.json')
   const { plans, codes, key, files } = expected
@@ -66,7 +68,6 @@ describe('a793e3d', () => {
     const request = { materials: { today: '2026-12-26' } }
     const link = await chair.request('POST', `/plans/${plans.adopted}/downloads`, request)
     const zip = await fetch(server.url + DownloadLink.parse(await link.json()).path)
-    const unnumbered = (name: string): string => name.replace(/^\d+ /u, '')
     const papers = Object.entries(unzipSync(await zip.bytes())).filter(([name]) => name.endsWith('.docx'))
     // That release's papers stated what nobody had entered: a request, an enclosure, a sign-in sheet and a discussion.
     const entered = Object.entries<string[]>(expected.papers).map(([name, lines]) => [

@@ -9,7 +9,7 @@ import { explainMajority, explainQuorum, explainUncounted } from '#shared/record
 import { correctionLines } from '#shared/record/adoption/explainCorrections.ts'
 import { countOf } from '#shared/record/adoption/rounds.ts'
 import { hasOnlyShares } from '#shared/record/adoption/rule.ts'
-import { type Meeting } from '#shared/record/meeting.ts'
+import type { Meeting } from '#shared/record/meeting.ts'
 import { codeLine } from '../export/adoption.ts'
 import type { ConsultationReport } from '../export/discussion.ts'
 import { PEN_BLANK, type VoteFigures, SHORT_BLANK, PAPER_WORDS } from './words.ts'
