@@ -18,7 +18,22 @@ const LABELS: Readonly<Record<string, string>> = {
 }
 export const ENCODINGS: readonly string[] = Object.keys(LABELS)
 
-const BIG_ENDIAN_MARK = [0xfe, 0xff]
+/** The mark and a line's end in each byte order of UTF-16. jschardet names no order for a marked file, and can mistake it in Chinese. */
+const BYTE_ORDERS = new Map([
+  [0xfffe, 'utf-16le'],
+  [0x0a00, 'utf-16le'],
+  [0xfeff, 'utf-16be'],
+  [0x000a, 'utf-16be'],
+])
+
+function byteOrderOf(bytes: Uint8Array): string | undefined {
+  for (let at = 0; at < bytes.length; at += 2) {
+    const order = BYTE_ORDERS.get(((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0))
+    if (order) return order
+  }
+  return undefined
+}
+
 const RTF = [0x7b, 0x5c, 0x72, 0x74, 0x66]
 const PDF = [0x25, 0x50, 0x44, 0x46]
 /** The first bytes of JPEG, PNG, GIF, BMP, TIFF, WebP and HEIC, as Latin-1 with · for NUL. */
@@ -43,8 +58,7 @@ export async function decodeText(
   if (startsWith(bytes, RTF)) return refuse('old-word')
   const { detect } = await import('jschardet')
   const name = detect(bytes, { detectEncodings: [...encodings] }).encoding?.toLowerCase() ?? ''
-  // jschardet has one name for both byte orders of a marked file.
-  const label = name === 'utf-16' && startsWith(bytes, BIG_ENDIAN_MARK) ? 'utf-16be' : LABELS[name]
+  const label = (name.startsWith('utf-16') && byteOrderOf(bytes)) || LABELS[name]
   if (label === undefined) return refuse('not-text')
   const decoded = new TextDecoder(label, { fatal: false }).decode(bytes as Uint8Array<ArrayBuffer>)
   const text = decoded.replace(CONTROLS, '')

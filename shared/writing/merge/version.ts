@@ -3,9 +3,7 @@ import * as Y from 'yjs'
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import type { Decision } from '#shared/plan/decisions/decision.ts'
 import {
-  allAbout,
   decidedBlocks,
   type Decisions,
   filterDecisions,
@@ -14,7 +12,7 @@ import {
 import { isDrop } from '#shared/plan/decisions/parts.ts'
 import { withDecisions } from '#shared/text/decisions.ts'
 import { isEqualByValue } from '#shared/reading/reader/entries.ts'
-import { makeReader, type PlanReading } from '#shared/reading/reader/read.ts'
+import { type BlockSource, makeReader, type PlanReading } from '#shared/reading/reader/read.ts'
 import { frontOfValues } from '#shared/text/fromDoc.ts'
 import { deriveId, idsOf, sameList, sameNode, withoutSource } from '#shared/text/merge/node.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
@@ -101,14 +99,19 @@ export class Versioner {
       this.readText(hasDecisions(kept) ? { ...rest, decisions: kept } : rest, blocks)
     const undropped = filterDecisions(decisions, (one) => !isDrop(one))
     const text = readWith(undropped)
-    const ofEntries = allAbout('sum', undropped).length > 0 ? blocksOfEntries(text) : new Set()
-    const isOfEntry = (one: Decision): boolean => one.about === 'sum' && ofEntries.has(one.block)
-    const hasAny = Object.values(undropped).some(isOfEntry)
-    return {
-      tree,
-      decisions,
-      text: hasAny ? readWith(filterDecisions(undropped, (one) => !isOfEntry(one))) : text,
-    }
+    const decided = decidedBlocks(undropped, ({ about }) => about === 'sum')
+    if (decided.size === 0) return { tree, decisions, text }
+    const without = (isLeftOut: (block: string) => boolean): ReadText =>
+      readWith(filterDecisions(undropped, (one) => one.about !== 'sum' || !isLeftOut(one.block)))
+    // Counting the 8000元 of 争取赞助8000元 also drops that goal.
+    const listed = blocksOfEntries(text)
+    const mayHideGoal = ({ block, reading }: BlockSource): boolean =>
+      decided.has(block.id) && !listed.has(block.id) && reading.goals.length > 0
+    const hidden = new Set<string>(
+      text.sources().some(mayHideGoal) ? without(() => true).plan.goals.map(({ block }) => block) : [],
+    )
+    const isOfEntry = (block: string): boolean => listed.has(block) || hidden.has(block)
+    return { tree, decisions, text: [...decided].some(isOfEntry) ? without(isOfEntry) : text }
   }
 
   /** Reads the tree with members' decisions applied, as the task table does. */

@@ -34,6 +34,12 @@ describe('decoding a text file', () => {
     expect(await read(utf16(text))).toEqual({ ok: true, text })
     expect(await read(utf16(text, true))).toEqual({ ok: true, text })
   })
+  it.each(['时间,事项,经费\r\n3月,踏青,一千元\r\n9月,一次慰问,一百元', '一月,第一次例会\n一季度,统一体检'])(
+    'finds the byte order of UTF-16 without a BOM in %j',
+    async (text) => {
+      for (const isBig of [false, true]) expect(await read(utf16(text, isBig))).toEqual({ ok: true, text })
+    },
+  )
   it.each<[string, Uint8Array | number[], string]>([
     ['GB18030', GB, '一、工会2026年'],
     ['Big5', BIG5, '一、工會2026年'],

@@ -12,6 +12,7 @@ import { judgeMerge } from '../../harness/rows/judge.ts'
 import { type Edit, edited, startOf, type Version } from '../../harness/rows/member.ts'
 import { chooseMine, mergeOnReturn, mergeUpdate } from '../../harness/rows/product.ts'
 import { viewOf } from '../../harness/rows/view.ts'
+import { inBothOrders, operation, retype, shared, tableOfText } from './apart.ts'
 
 const budget = (id: string, words: string): Edit => ({
   id,
@@ -305,4 +306,18 @@ test.each([
   expect(mergeUpdate(fork(99, base.doc), ours.doc, Y.encodeStateAsUpdate(theirs.doc)).hasMerged).toBe(
     hasMerged,
   )
+})
+
+test.each([
+  ['争取企业赞助8000元。', '争取企业赞助'],
+  ['筹集帮扶资金8000元。', '筹集帮扶资金'],
+])('counting the figure of the goal %s keeps the one that a colleague retyped', (line, title) => {
+  const count = operation(({ plan }) => ({
+    type: 'sum',
+    sum: plan.budget?.leftOut[0] ?? expect.fail(),
+    as: 'cost',
+  }))
+  const base = shared(`一、其他事项\n${line}`)
+  for (const { kept, conflicts } of inBothOrders(base, [retype('8000', '9000')], [count]))
+    expect([tableOfText(kept), conflicts]).toEqual([[`cost|${title}|9000`], []])
 })
