@@ -3,6 +3,7 @@ import type { Decision } from '#shared/plan/decisions/decision.ts'
 import { type Decisions, filterDecisions, hasDecisions } from '#shared/plan/decisions/decisions.ts'
 import { isDrop } from '#shared/plan/decisions/parts.ts'
 import { withDecisions } from '#shared/text/decisions.ts'
+import { overlap, quoteSpan } from '#shared/reading/reader/entries.ts'
 import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import { findBlocks } from '#shared/text/merge/applying/findBlocks.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'
@@ -17,7 +18,7 @@ import { hasEntryMarks, knownText, withoutEntryMarks } from './knownText.ts'
 import { isSameTree, versionerFor } from './mergePlans.ts'
 import { isRagged } from './revert.ts'
 import { type MergedRows, mergeRows } from './rowMerge.ts'
-import { rowsIn } from './rows.ts'
+import { type PlanRow, rowsIn, rowsOfBlock } from './rows.ts'
 import { canFollowTasks, inTodaysCell, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
 import { clashingTime } from './taskTimes.ts'
 import { undoneKind } from './undoneKinds.ts'
@@ -35,36 +36,50 @@ function isWhole(change: StoredChange, body: Body): boolean {
   return change.cell !== null || findBlocks(body, change).blocks.every((node) => hasId(node, ids))
 }
 
+type Rebuilt = { base: Version; ours: Version }
+
+/** Whether `plain` has each row of `marked` in the same words, with its owners and its budget, whatever its kind. */
+function hasRowsOf(plain: Version, marked: Version): boolean {
+  const isAlike = ({ block, entry, cells }: PlanRow, other: PlanRow): boolean =>
+    block === other.block &&
+    (!entry || !other.entry || overlap(quoteSpan(entry), quoteSpan(other.entry))) &&
+    cells.owners === other.cells.owners &&
+    cells.budget === other.cells.budget
+  return (
+    rowsIn(plain).length >= rowsIn(marked).length &&
+    rowsIn(marked).every((row) => rowsOfBlock(plain, row.block).some((other) => isAlike(row, other)))
+  )
+}
+
 /** Rebuilds the text that the changes saw (`base`) and wanted (`ours`). Undefined if that base is today's text, or cannot be rebuilt. */
 function versionsOf(
   changes: readonly StoredChange[],
   today: Version,
   versioner: Versioner,
   hasTodaysMarks = false,
-): { base: Version; ours: Version } | undefined {
+): Rebuilt | undefined {
   const { body } = today.tree
   const known = changes.reduce((text, change) => knownText(change, text), body)
   if (sameList(known, body, sameNode) || !changes.every((change) => isWhole(change, body))) return undefined
   // Rows that were stored before their cells were merged do not fit into today's table.
   if (known.filter(isRagged).length > body.filter(isRagged).length) return undefined
-  // A suggestion stores no marks. If a colleague has edited its block, the marks there count as hers, and are left out
-  // of the base, unless the base would then lose a row.
-  const asSeen = (text: Body): Version => {
-    const marked = versioner.withBody(today, text)
-    if (!hasTodaysMarks && changes.some(({ from }) => from.some(hasEntryMarks))) return marked
-    const plain = versioner.withBody(today, withoutEntryMarks(text, body))
-    return rowsIn(plain).length < rowsIn(marked).length ? marked : plain
+  const rebuilt = (shown: (text: Body) => Body): Rebuilt | undefined => {
+    const seen = versioner.withBody(today, shown(known))
+    const base = withoutMovedTasks(changes, seen, today, versioner)
+    const wanted = applyChanges(
+      changes.map((change) => ({ ...change, isContested: false })),
+      base.tree.body,
+      base.tree.front,
+    )
+    return 'body' in wanted ? { base, ours: versioner.withBody(today, shown(wanted.body)) } : undefined
   }
-  const seen = asSeen(known)
-  const base = withoutMovedTasks(changes, seen, today, versioner)
-  const wanted = applyChanges(
-    changes.map((change) => ({ ...change, isContested: false })),
-    base.tree.body,
-    base.tree.front,
-  )
-  if (!('body' in wanted)) return undefined
-  const isUnmarked = !sameList(seen.tree.body, known)
-  return { base, ours: isUnmarked ? asSeen(wanted.body) : versioner.withBody(today, wanted.body) }
+  const marked = rebuilt((text) => text)
+  const hasOwnMarks = !hasTodaysMarks && changes.some(({ from }) => from.some(hasEntryMarks))
+  if (!marked || hasOwnMarks || sameList(withoutEntryMarks(known, body), known)) return marked
+  // A suggestion stores no marks. If a colleague has edited its block, the marks there count as hers, and are left out
+  // of the base, unless its rows would then have other values.
+  const plain = rebuilt((text) => withoutEntryMarks(text, body))
+  return plain && hasRowsOf(plain.base, marked.base) && hasRowsOf(plain.ours, marked.ours) ? plain : marked
 }
 
 const isDropOrNote = (one: Decision): boolean => isDrop(one) || one.about === 'rename'

@@ -36,12 +36,6 @@ const EDITS = [16, 1, 16, 17]
 const ANSWERS = 4
 const EDITS_PER_PLAN = EDITS.reduce((sum, size) => sum + size)
 
-/**
- * In these plans, accepting the suggestions one by one gives a wrong text: the merge of rows drops a value or gives it
- * to another row, or a balance line counts a sum that is left out.
- */
-const WRONG_ON_ACCEPTING: readonly number[] = [20261126, 20261129]
-
 const idsOf = (doc: Y.Doc): string[] => blocksOfDoc(doc).blocks.map(({ id }) => id)
 
 /** Each way makes its own ids for new blocks. */
@@ -77,7 +71,7 @@ const isRename = (one?: Pair): boolean => one?.request.type === 'set' && 'what' 
 const Faults = z.object({ faults: z.array(z.object({ index: z.number(), reason: z.string() })) })
 
 /** One plan in all four ways. */
-async function open(chair: Visitor, source: string, seed: number) {
+async function open(chair: Visitor, source: string) {
   const { app } = chair
   let document = await readDocument(source)
   const doc = docOfDocument(document)
@@ -146,7 +140,7 @@ async function open(chair: Visitor, source: string, seed: number) {
     expect(contentOf(docOfDocument(document)), `library\n${story}`).toEqual(wanted)
     // Without a view, the editor does not notice an answer that changes no words.
     if (suggested === undefined) screen = screen.reopened()
-    else if (!WRONG_ON_ACCEPTING.includes(seed) && !isDeepStrictEqual(suggested, linesIn(text()))) {
+    else if (!isDeepStrictEqual(suggested, linesIn(text()))) {
       // The edit changed an answer too. A suggestion carries only words, as one from the screen does.
       expect(frontOf(screen.doc), story).not.toEqual(frontOf(before))
       const suggesting = new HeadlessEditor(before, { isWordsOnly: true })
@@ -177,7 +171,7 @@ scenario({
   checkTotals: () => expect(types.size).toBe(OperationRequest.out.options.length),
   run: async (seed) => {
     const random = new Random(seed)
-    const plan = await open(await (chair ??= new TestApp().chair()), randomPlan(random), seed)
+    const plan = await open(await (chair ??= new TestApp().chair()), randomPlan(random))
 
     /** Others take the place of refused operations, so that exactly `size` are applied. */
     async function sendList(kind: 'edit' | 'answer', size: number): Promise<void> {
@@ -206,7 +200,7 @@ test('a rename that would lose its row and its budget is not suggested', () => {
   expect(writeRequests(text, [rename], testId, { isWordsOnly: true })).toHaveProperty('faults')
 })
 
-test.fails('the second of two suggestions in a line with a mark gives its budget to the other row', () => {
+test('the second of two suggestions in a line with a mark gives its budget to its own row', () => {
   const plan = planOf('## Goals\n1. Train 4 stewards (Owner: Tom). Open 8 branches.')
   const text = written(plan, { type: 'kind', of: entryWith(plan, 'stewards'), kind: 'monthlyItem' })
   const doc = new Y.Doc()
