@@ -18,7 +18,7 @@ import { hasEntryMarks, knownText, withoutEntryMarks } from './knownText.ts'
 import { isSameTree, versionerFor } from './mergePlans.ts'
 import { isRagged } from './revert.ts'
 import { type MergedRows, mergeRows } from './rowMerge.ts'
-import { type PlanRow, rowsIn, rowsOfBlock } from './rows.ts'
+import { type VersionedRow, rowsIn, rowsOfBlock } from './rows.ts'
 import { canFollowTasks, inTodaysCell, renamesOf, withoutMovedTasks } from './tasksInCells.ts'
 import { clashingTime } from './taskTimes.ts'
 import { undoneKind } from './undoneKinds.ts'
@@ -38,13 +38,14 @@ function isWhole(change: StoredChange, body: Body): boolean {
 
 type Rebuilt = { base: Version; ours: Version }
 
+const isAlike = ({ block, entry, cells }: VersionedRow, other: VersionedRow): boolean =>
+  block === other.block &&
+  (!entry || !other.entry || overlap(quoteSpan(entry), quoteSpan(other.entry))) &&
+  cells.owners === other.cells.owners &&
+  cells.budget === other.cells.budget
+
 /** Whether `plain` has each row of `marked` in the same words, with its owners and its budget, whatever its kind. */
 function hasRowsOf(plain: Version, marked: Version): boolean {
-  const isAlike = ({ block, entry, cells }: PlanRow, other: PlanRow): boolean =>
-    block === other.block &&
-    (!entry || !other.entry || overlap(quoteSpan(entry), quoteSpan(other.entry))) &&
-    cells.owners === other.cells.owners &&
-    cells.budget === other.cells.budget
   return (
     rowsIn(plain).length >= rowsIn(marked).length &&
     rowsIn(marked).every((row) => rowsOfBlock(plain, row.block).some((other) => isAlike(row, other)))

@@ -2,7 +2,7 @@
  * Follows the rows of a merge's base into one side. Renaming 踏青 to 春游 in a shared cell gives the same text as deleting
  * one task and adding another, so what is certain is kept apart from what is only possible.
  */
-import { withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { FIELD_NAMES, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { bareWords } from '#shared/plan/compare/similarity.ts'
 import { allAbout, changedSince } from '#shared/plan/decisions/decisions.ts'
@@ -12,7 +12,15 @@ import { type MatchEvidence, matchRowsWithEvidence } from '#shared/reading/reade
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { monthCellsOf } from '../schedule/monthRows.ts'
 import { WorkingCopy } from '../change/workingCopy.ts'
-import { type VersionedRow, rowsIn, rowsOfBlock, sentenceIn } from './rows.ts'
+import {
+  fieldsOfRow,
+  fieldWordsIn,
+  hasSameValue,
+  type VersionedRow,
+  rowsIn,
+  rowsOfBlock,
+  sentenceIn,
+} from './rows.ts'
 import type { Version } from './version.ts'
 
 type Pairs = Map<VersionedRow, VersionedRow>
@@ -110,6 +118,29 @@ function afterHandover(old: VersionedRow, side: Version): VersionedRow | undefin
   return keepBlocks ? only(rowsOfBlock(side, old.block), isNew) : undefined
 }
 
+/**
+ * Finds `old` if the table gave it a title that the base has too. Notes have no order, so deleting 棋赛 and renaming 踏青
+ * to 棋赛 reads like deleting 踏青. The row that is left is whichever it resembles more, by its block and then its values.
+ */
+function underTakenTitle(old: VersionedRow, side: Version): VersionedRow | undefined {
+  if (!hasNote(old, side)) return undefined
+  return only(rowsIn(side), (row) => {
+    const owners = namesakesIn(old.version, row)
+    if (row.kind !== old.kind || owners.length === 0 || !isRenamedTo(old, row)) return false
+    // A rename may retype the 5月 of 5月踏青, so such a value counts less than a label or a cell.
+    const sentence = withoutLabelled(sentenceIn(row).words)
+    const likeness = (one: VersionedRow): number =>
+      fieldsOfRow(row)
+        .filter((field) => hasSameValue(one, row, field))
+        .reduce(
+          (sum, field) => sum + (sentence.includes(fieldWordsIn(row, field)) ? 1 : 2),
+          one.block === row.block ? 2 * FIELD_NAMES.length + 1 : 0,
+        )
+    const rivals = [...owners, ...namesakesIn(old.version, old).filter((one) => one !== old)]
+    return rivals.every((one) => likeness(one) < likeness(old))
+  })
+}
+
 /** Whether a match of `matchRows` needs no other sign. The clause that is left of a deleted task may pass for that task. */
 function isCertain(old: VersionedRow, row: VersionedRow, by: MatchEvidence): boolean {
   if (old.kind !== row.kind) return false
@@ -172,7 +203,7 @@ export function trailOf(base: Version, side: Version): Trail {
     }
   }
   for (const old of lost) {
-    const row = asOtherKind(old, side) ?? afterHandover(old, side)
+    const row = asOtherKind(old, side) ?? afterHandover(old, side) ?? underTakenTitle(old, side)
     if (row && fresh.has(row)) pair(old, row)
   }
   for (const [row, { old, by }] of matchRowsWithEvidence([...lost], [...fresh]))

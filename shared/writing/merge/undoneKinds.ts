@@ -2,14 +2,19 @@
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { overlap, quoteSpan } from '#shared/reading/reader/entries.ts'
 import { matchingRowsIn } from './follow.ts'
+import { isDropped } from './rowEdits.ts'
 import { type VersionedRow, rowsIn, rowsOfBlock } from './rows.ts'
 import type { Version } from './version.ts'
 
-/** Whether a row's words also give an entry of the other kind. */
+/** Whether a row's words also give an entry of the other kind that nobody has dropped. */
 const isDoubled = ({ version, block, kind, entry }: VersionedRow): boolean =>
   rowsOfBlock(version, block).some(
     (other) =>
-      entry && other.entry && other.kind !== kind && overlap(quoteSpan(other.entry), quoteSpan(entry)),
+      entry &&
+      other.entry &&
+      other.kind !== kind &&
+      !isDropped(other) &&
+      overlap(quoteSpan(other.entry), quoteSpan(entry)),
   )
 
 /** The title of a row whose kind a member chose, if `result` gives it the other kind, or both. */

@@ -15,6 +15,8 @@ import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { PlanCreated } from '#shared/wire/api.ts'
 import { OperationsResult } from '#shared/wire/routes/operations.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
+import { sumsOfBlock } from '#shared/writing/costs/sums.ts'
 import { applySuggestion } from '#shared/writing/merge/accept.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import { OperationRequest } from '#shared/writing/requests/operationSchema.ts'
@@ -25,7 +27,7 @@ import { testId } from '../../../harness/ids.ts'
 import { runOperations, typedPlanOf } from '../../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../../harness/merge/headlessEditor.ts'
 import { Writer as Random } from '../../../harness/merge/words.ts'
-import { entryWith, linesIn, planOf, written } from '../../../harness/operations.ts'
+import { entryWith, linesIn, planOf, tableOf, written } from '../../../harness/operations.ts'
 import { programOf } from '../../../harness/program.ts'
 import { Draws, type Pair, randomPlan } from '../../../harness/randomOperations.ts'
 import { newId, TestApp, type Visitor } from '../../../harness/testApp.ts'
@@ -109,6 +111,8 @@ async function open(chair: Visitor, source: string) {
     for (const { id } of OperationsResult.parse(answer).suggestions ?? []) {
       const event = await app.store.journal.find(planScope(plan.id), id)
       expect(applySuggestion(copy, CommentFields.parse(event?.body)).outcome).toMatch(/applied|unchanged/u)
+      // The server does not repeat a suggestion that is still open.
+      expect((await chair.event(plan.id, { kind: 'resolve', thread: id })).status).toBe(201)
     }
     return linesOf(copy)
   }
@@ -168,6 +172,8 @@ scenario({
   test: 1_000,
   soak: 40_000,
   batch: EDITS_PER_PLAN,
+  // One plan takes up to 11 s of CPU, and shares the cores with other test files.
+  limit: 180_000,
   checkTotals: () => expect(types.size).toBe(OperationRequest.out.options.length),
   run: async (seed) => {
     const random = new Random(seed)
@@ -200,24 +206,56 @@ test('a rename that would lose its row and its budget is not suggested', () => {
   expect(writeRequests(text, [rename], testId, { isWordsOnly: true })).toHaveProperty('faults')
 })
 
+/** The text once each of the operations' suggestions has been accepted. */
+function suggestedAndAccepted(text: ReadText, operations: OperationRequest[]): ReadText {
+  const doc = new Y.Doc()
+  writeBlocks(doc, text.front, text.blocks)
+  const base = { plan: PlanId.parse(newId()), updates: [Y.encodeStateAsUpdate(doc)] }
+  const request = { key: '', operations, base, current: null, seesHistory: true, fields: { text: '' } }
+  const result = suggest(request)
+  expect(result.kind).toBe('comments')
+  for (const body of result.kind === 'comments' ? result.bodies : []) applySuggestion(doc, body)
+  return readText(blocksOfDoc(doc))
+}
+
 test('the second of two suggestions in a line with a mark gives its budget to its own row', () => {
   const plan = planOf('## Goals\n1. Train 4 stewards (Owner: Tom). Open 8 branches.')
   const text = written(plan, { type: 'kind', of: entryWith(plan, 'stewards'), kind: 'monthlyItem' })
-  const doc = new Y.Doc()
-  writeBlocks(doc, text.front, text.blocks)
-  const operations: OperationRequest[] = [
+  const accepted = suggestedAndAccepted(text, [
     { type: 'set', entry: entryWith(text, 'stewards'), changes: { owners: 'Raj and Jo' } },
     { type: 'set', entry: entryWith(text, 'branches'), changes: { budget: '£8000' } },
-  ]
-  const base = { plan: PlanId.parse(newId()), updates: [Y.encodeStateAsUpdate(doc)] }
-  const result = suggest({
-    key: '',
-    operations,
-    base,
-    current: null,
-    seesHistory: true,
-    fields: { text: '' },
-  })
-  for (const body of result.kind === 'comments' ? result.bodies : []) applySuggestion(doc, body)
-  expect(readText(blocksOfDoc(doc)).plan.goals[0]?.amount?.value).toBe(8000)
+  ])
+  expect(accepted.plan.goals[0]?.amount?.value).toBe(8000)
+})
+
+test('a goal that a member made of some words stays one under its suggested name', () => {
+  const plan = planOf(
+    '## Actions\nWe will hold a disco in May and run a raffle in June with a budget of £200.',
+  )
+  const marked = written(plan, { type: 'kind', of: entryWith(plan, 'disco'), kind: 'goal' })
+  const text = written(marked, { type: 'drop', entry: entryWith(marked, 'raffle') })
+  const accepted = suggestedAndAccepted(text, [
+    { type: 'set', entry: entryWith(text, 'disco', 'goal'), changes: { what: 'Open 8 branches' } },
+  ])
+  expect(accepted.plan.goals.map(({ quote }) => quote)).toEqual(['Open 8 branches'])
+  expect(accepted.plan.monthly).toEqual([])
+})
+
+test.for([
+  { place: 'a table', other: tableOf('月份|工作内容', '5月|检查食堂', '6月|读书活动'), what: '检查食堂' },
+  { place: 'its paragraph', other: '12月检查食堂（经费：50元）。', what: '12月检查食堂' },
+])('a sum stays left out when its task takes the name of a deleted one in $place', ({ other, what }) => {
+  const plan = planOf(`## 一、主要措施\n10月举办球赛（经费：700元），11月组织长跑（经费：200元）。${other}`)
+  const [ball, canteen] = [entryWith(plan, '球赛'), entryWith(plan, '食堂')]
+  const [own] = sumsOfBlock(plan, ball.block)
+  if (own === undefined) throw new Error('no sum')
+  const text = written(plan, { type: 'sum', sum: own.sum, as: 'leftOut' })
+  const accepted = suggestedAndAccepted(text, [
+    { type: 'delete', entry: canteen },
+    { type: 'set', entry: ball, changes: { what } },
+  ])
+  expect(sumsOfBlock(accepted, ball.block).map(({ role, sum }) => [sum.amount.value, role])).toEqual([
+    [700, 'leftOut'],
+    [200, 'entry'],
+  ])
 })
