@@ -176,8 +176,12 @@ export class Person {
   /** Invites a new person with this role, lets them join and shares all plans with them. */
   async bring(role: string, name: string): Promise<Person> {
     const person = await this.join((await this.invite(role)).token, name)
-    if (role !== 'member')
-      await this.request('PATCH', '/access', { users: [person.me.user.id], allPlans: true })
+    return role === 'member' ? person : this.shareAll(person)
+  }
+
+  /** A member sees all plans anyway, but only this keeps them open to her after a demotion. */
+  async shareAll(person: Person): Promise<Person> {
+    await this.request('PATCH', '/access', { users: [person.me.user.id], allPlans: true })
     return person
   }
 

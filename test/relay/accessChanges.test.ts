@@ -16,7 +16,7 @@ afterAll(() => fixture.server.remove())
 test('[W6] a demoted member is notified, and later edits are refused', async () => {
   const { server, chair } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
-  const person = await chair.bring('member', '赵老师')
+  const person = await chair.shareAll(await chair.bring('member', '赵老师'))
   const client = await openRaw(person, plan)
   client.type('之前写的')
   await client.until(() => client.acked === client.sent)
@@ -34,7 +34,7 @@ test('[W6] a demoted member is notified, and later edits are refused', async () 
 test('[W6] a role change by another process reaches the open connection', async () => {
   const { server, chair } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
-  const person = await chair.bring('member', '孙老师')
+  const person = await chair.shareAll(await chair.bring('member', '孙老师'))
   const client = await openRaw(person, plan)
   const db = server.database()
   db.prepare("UPDATE members SET role = 'reader' WHERE user = ?").run(person.me.user.id)
@@ -46,7 +46,7 @@ test('[W6] a role change by another process reaches the open connection', async 
 test('[W6] an edit is refused even before the connection hears of the demotion, and others keep writing', async () => {
   const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
-  const person = await chair.bring('member', '周老师')
+  const person = await chair.shareAll(await chair.bring('member', '周老师'))
   const [late, other] = await Promise.all([openRaw(person, plan), openRaw(member, plan)])
   const db = server.database()
   db.prepare("UPDATE members SET role = 'reader' WHERE user = ?").run(person.me.user.id)

@@ -50,7 +50,7 @@ test('[P6][W6] a delegate’s update is refused and not logged', async () => {
 
 test('[W6] a demotion reaches the open connection, and a promotion gives writing back', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
-  const person = await chair.bring('member', '赵老师')
+  const person = await chair.join((await chair.invite('member', plan)).token, '赵老师')
   const client = await openRaw(person, plan)
   expect(client.access?.mayWrite).toBe(true)
   await chair.request('PATCH', `/members/${person.me.user.id}`, { role: 'delegate' })

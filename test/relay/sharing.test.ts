@@ -18,6 +18,7 @@ test.each(['unsharing', 'narrowing', 'another process', 'demotion', 'signing out
       : chair.invite('delegate', cause === 'narrowing' ? null : plan))
     const person = await chair.join(token, cause)
     const { id } = person.me.user
+    if (cause === 'narrowing') await chair.shareAll(person)
     const client = await openRaw(person, plan)
     const link = await person.request('POST', `/plans/${plan}/downloads`, { format: 'md' })
     const { path } = DownloadLink.parse(await link.json())

@@ -116,7 +116,7 @@ describe.runIf(canRunCluster)('two relays', () => {
     })
 
     test('[H3] a role change and a removal reach the other relay', async () => {
-      const leaver = on(member.server, await chair.bring('member', `赵老师${redis}`))
+      const leaver = on(member.server, await chair.shareAll(await chair.bring('member', `赵老师${redis}`)))
       const { a, b } = await openOnBoth(leaver)
       await chair.request('PATCH', `/members/${leaver.me.user.id}`, { role: 'reader' })
       await b.until(() => b.access?.role === 'reader')
