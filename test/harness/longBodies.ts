@@ -21,7 +21,7 @@ export const JSON_ROUTES: (Route & { body: z.ZodType })[] = Object.values(ROUTE_
 
 function unwrap(schema: Schema): Schema {
   if (schema instanceof z.ZodLazy) return unwrap(schema.unwrap())
-  if (schema instanceof z.ZodPipe) return unwrap(schema.in)
+  if (schema instanceof z.ZodPipe) return unwrap(schema.in instanceof z.ZodTransform ? schema.out : schema.in)
   const { def } = schema._zod
   return 'innerType' in def ? unwrap(def.innerType as Schema) : schema
 }

@@ -115,10 +115,12 @@ export class SeenEvents {
 
   /** A null `reader` is somebody who is no guest. */
   private isStale(reader: Reader | null): boolean {
-    const missing = this.all().filter(({ withheld }) => withheld)
-    const isDue = ({ id, withheld: circle }: RawEvent): boolean =>
-      this.opened.has(id) ||
-      (reader === null ? circle === 'members' : circle !== undefined && isInCircle(reader, circle))
+    const events = this.all()
+    const erased = new Set(events.map((event) => erasureIn(event)?.event))
+    // An event that nobody erased may lack its body without a circle, as in a recovered record.
+    const missing = events.filter(({ id, body, withheld }) => withheld ?? (body === null && !erased.has(id)))
+    const isDue = ({ id, withheld: circle = 'writers' }: RawEvent): boolean =>
+      this.opened.has(id) || (reader === null ? circle === 'members' : isInCircle(reader, circle))
     const lacksName = [...this.state.progress.reports.values()].some(
       (report) => isShared(report) && report.files?.some(({ name }) => name === ''),
     )
