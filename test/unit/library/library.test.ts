@@ -36,7 +36,8 @@ const htmlOf = async (bytes: Uint8Array): Promise<string> =>
   (await mammoth.convertToHtml({ buffer: Buffer.from(bytes) })).value
 
 /** The images and the formatted words. */
-const formats = (html: string): string[] => html.match(/src="data:[^"]*"|<(strong|em|s|a(?= href))\b.*?<\/\1>/gu) ?? []
+const formats = (html: string): string[] =>
+  html.match(/src="data:[^"]*"|<(strong|em|s|a(?= href))\b.*?<\/\1>/gu) ?? []
 
 test('exports exactly the promised names', async () => {
   expect(Object.keys(library).sort()).toEqual([
