@@ -68,7 +68,7 @@ async function expectLibraryToWork(office: string): Promise<void> {
   await tsc('--types', 'node', '--typeRoots', source('node_modules/@types'), 'example.mts')
   expect(await workspace.run(office, process.execPath, 'example.mjs')).toBe('Tom')
   const { value } = await mammoth.convertToHtml({ path: join(office, 'changed.docx') })
-  expect(value).toMatch(/<strong>健康<\/strong>讲座.*Tom.*<img /u)
+  expect(value).toMatch(/<strong>健康<\/strong>讲座.*<img .*任务分解表.*Tom/u)
 }
 
 const gitUrl = (): string => `git+${pathToFileURL(workspace.source).href}`
