@@ -27,12 +27,11 @@ test('an invitation link shows its role, is cleared when the role changes, and i
 })
 
 test('[H5] revoking a link removes those whom the chair ticks, and the others stay listed', async () => {
-  const { token } = InviteMade.parse(
-    await asChair('POST', '/invites', { role: 'reader', days: 7, plan: null }),
-  )
+  const plan = await backend().createPlan(PLAN)
+  const { token } = InviteMade.parse(await asChair('POST', '/invites', { role: 'reader', days: 7, plan }))
   for (const name of ['孙悦', '陌生人'])
     await new Visitor(backend().app).send('POST', '/join', { token, name })
-  const { share } = await mount(PLAN)
+  const { share } = await (await mountPath(`/plan/${plan}`)).ready()
   await share.open()
   await share.revoke('由此加入：孙悦、陌生人', ['陌生人'])
   await expect.poll(() => share.item('已撤销').root.innerText()).toMatch(/由此加入：孙悦\n/u)
