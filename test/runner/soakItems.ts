@@ -179,6 +179,13 @@ export const ITEMS: readonly Item[] = [
     weight: 3,
   },
   {
+    name: 'one-behaviour',
+    what: 'the same operations on the screen, over HTTP, in the library and suggested over MCP',
+    files: ['plugins/mcp/unit/oneBehaviour'],
+    scenarios: 1,
+    weight: 3,
+  },
+  {
     name: 'first-opens',
     what: 'first opens of a new plan',
     files: ['relay/createRace'],
