@@ -75,9 +75,10 @@ export const textOf = (node: Node): string =>
 
 /** A node's block ids, the typed plan's first. A table or row is identified by the ids inside it. */
 export function idsOf(node: Node): string[] {
-  const own = [node.attrs['listItem'], node.attrs['id']].filter(
-    (id): id is string => typeof id === 'string' && id !== '',
-  )
+  const { id, listItem } = node.attrs
+  // Each change looks for its blocks in the whole text, so the usual block takes a short way.
+  if (typeof id === 'string' && id !== '' && listItem === undefined) return [id]
+  const own = [listItem, id].filter((one): one is string => typeof one === 'string' && one !== '')
   return own.length > 0 ? own : node.children.flatMap(idsOf)
 }
 

@@ -35,33 +35,30 @@ export function followMonth(node: Node, places: readonly ChangePlace[], from: Bo
 /** A month's heading is stored on its first item. It stays with the month when that one leaves, or another comes first. */
 export function keepMonthHeadings(current: Body, result: Body, written: Body): Body {
   const body = [...result]
-  const positions = new Map(body.map((node, index) => [node.attrs['id'], index]))
   let first: Node | undefined
   for (const node of current) {
     if ('monthHeading' in node.attrs) first = node
-    const position = positions.get(node.attrs['id']) ?? -1
+    if (!first || monthsAttribute(node) !== monthsAttribute(first)) continue
+    const same = result.indexOf(node)
+    const position = same < 0 ? result.findIndex(({ attrs }) => attrs['id'] === node.attrs['id']) : same
     const heir = body[position]
-    if (
-      !first ||
-      !heir ||
-      monthsAttribute(node) !== monthsAttribute(first) ||
-      monthsAttribute(heir) !== monthsAttribute(first)
-    )
-      continue
+    if (!heir || monthsAttribute(heir) !== monthsAttribute(first)) continue
     if (first !== node)
       body[position] = { ...heir, attrs: copyValues(heir.attrs, first.attrs, MONTH_ATTRIBUTES) }
     first = undefined
   }
   const months = new Set(written.map(monthsAttribute))
   // A text may repeat a month's heading, and those words stay.
-  const repeated = new Set(
-    current.flatMap((node, index) =>
-      'monthHeading' in node.attrs && monthsAttribute(current[index - 1]) === monthsAttribute(node)
-        ? node.attrs['id']
-        : [],
-    ),
-  )
-  for (const [position, node] of body.entries())
-    if (months.has(monthsAttribute(node)) && !repeated.has(node.attrs['id'])) liftMonthHeading(body, position)
+  const isRepeated = ({ attrs }: Node): boolean =>
+    current.some(
+      (node, index) =>
+        node.attrs['id'] === attrs['id'] &&
+        'monthHeading' in node.attrs &&
+        monthsAttribute(current[index - 1]) === monthsAttribute(node),
+    )
+  body.forEach((node, position) => {
+    if ('monthHeading' in node.attrs && months.has(monthsAttribute(node)) && !isRepeated(node))
+      liftMonthHeading(body, position)
+  })
   return body
 }

@@ -6,16 +6,18 @@ import { MAX_NEIGHBOURS, type ChangePlace } from '../storedChange.ts'
 /** The weight of a vote that only breaks ties. */
 const WEAK = 0.001
 
-function indexById(body: Body): Map<string | undefined, number> {
-  const indexes = new Map<string | undefined, number>()
-  for (const [index, node] of body.entries()) for (const id of idsOf(node)) indexes.set(id, index)
+function indexById(body: Body, ids: readonly (string | undefined)[]): Map<string | undefined, number> {
+  const [wanted, indexes] = [new Set(ids), new Map<string | undefined, number>()]
+  body.forEach((node, index) => {
+    for (const id of idsOf(node)) if (wanted.has(id)) indexes.set(id, index)
+  })
   return indexes
 }
 
 /** The place directly behind the first of `after` that is left. */
 export function placeBehind(body: Body, after: string[], blocks: string[]): ChangePlace {
   const others = body.filter((node) => !hasId(node, blocks))
-  const index = indexById(others)
+  const index = indexById(others, after)
   const anchor = after.find((id) => index.has(id))
   if (anchor === undefined && after.length > 0) return { blocks, above: after, below: [] }
   const next = (index.get(anchor) ?? -1) + 1
@@ -72,7 +74,7 @@ function nearestBefore(months: readonly unknown[]): unknown[] {
 
 /** The index at which a run that starts with `first` belongs: where it `stands`, or behind what colleagues added there. */
 export function findPlace(body: Body, place: ChangePlace, first: Node, stands = -1): number {
-  const index = indexById(body)
+  const index = indexById(body, [place.section, ...place.above, ...place.below])
   const [start, end] = sectionRange(body, place, index)
   const votesOf = (ids: readonly string[]): { position: number; weight: number }[] =>
     ids.flatMap((id, rank) => {
@@ -82,14 +84,16 @@ export function findPlace(body: Body, place: ChangePlace, first: Node, stands = 
     })
   const [above, below] = [votesOf(place.above), votesOf(place.below)]
   const monthScore = monthScores(body.slice(start, end), first)
-  let [best, highest] = [end, -Infinity]
+  const votesFor = (gap: number): number =>
+    above.reduce((sum, { position, weight }) => (position < gap ? sum + weight : sum), 0) +
+    below.reduce((sum, { position, weight }) => (position >= gap ? sum + weight : sum), 0)
+  const voters = new Set(index.values())
+  let [best, highest, votes] = [end, -Infinity, votesFor(start)]
   for (let gap = start; gap <= end; gap++) {
+    if (voters.has(gap - 1)) votes = votesFor(gap)
     const next = body[gap]
     if (place.isSection && next !== undefined && outlineLevel(next) > outlineLevel(first)) continue
-    const score =
-      above.reduce((sum, { position, weight }) => (position < gap ? sum + weight : sum), 0) +
-      below.reduce((sum, { position, weight }) => (position >= gap ? sum + weight : sum), 0) +
-      MAX_NEIGHBOURS * monthScore(gap - start)
+    const score = votes + MAX_NEIGHBOURS * monthScore(gap - start)
     if (score > highest || (score === highest && best !== stands)) [best, highest] = [gap, score]
   }
   return best
