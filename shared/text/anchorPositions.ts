@@ -9,6 +9,7 @@ import { z } from 'zod'
 import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import type { Anchor } from './anchorSchema.ts'
 import type { DocPassages, Passage, Spot, SpotSpan } from './passages.ts'
 import { FRONT, POSITIONS_PREFIX } from './roots.ts'
@@ -33,14 +34,8 @@ export const positionsKey = memoizeWeak(
 )
 
 /** Undefined if there are none, or if they cannot be read. */
-export function readPositions(doc: Y.Doc, key: string): StoredPositions | undefined {
-  const value = doc.getMap(FRONT).get(key)
-  try {
-    return typeof value === 'string' ? StoredPositions.parse(JSON.parse(value)) : undefined
-  } catch {
-    return undefined
-  }
-}
+export const readPositions = (doc: Y.Doc, key: string): StoredPositions | undefined =>
+  parseUntrustedJson(StoredPositions, doc.getMap(FRONT).get(key)) ?? undefined
 
 export function writePositions(doc: Y.Doc, key: string, positions: StoredPositions): void {
   const [front, value] = [doc.getMap(FRONT), JSON.stringify(positions)]

@@ -3,6 +3,7 @@ import type * as Y from 'yjs'
 import { Decision } from '#shared/plan/decisions/decision.ts'
 import { type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { memoize } from '#shared/plan/lib/memoize.ts'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { frontEntryOf, frontKeyOf, isDecisionKey } from './decisionKeys.ts'
 import { type FrontValues, frontValuesOf } from './frontValues.ts'
 import { FRONT } from './roots.ts'
@@ -10,13 +11,10 @@ import { FRONT } from './roots.ts'
 /** A long plan has a few decisions for each row. */
 const KEPT_DECISIONS = 20_000
 
-const parse = memoize((value: string): Decision | undefined => {
-  try {
-    return Decision.parse(JSON.parse(value))
-  } catch {
-    return undefined
-  }
-}, KEPT_DECISIONS)
+const parse = memoize(
+  (value: string): Decision | undefined => parseUntrustedJson(Decision, value) ?? undefined,
+  KEPT_DECISIONS,
+)
 
 /** The decision that is stored under a key. Undefined for another kind of key, and for an unreadable value. */
 export function decisionAt(key: string, value: unknown): Decision | undefined {

@@ -5,6 +5,7 @@
 import type * as Y from 'yjs'
 import { z } from 'zod'
 import { BlockId } from '#shared/plan/ids.ts'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { FRONT } from './roots.ts'
 
 /** Includes the format's version. */
@@ -37,10 +38,6 @@ export function dismissNote(doc: Y.Doc, key: string): void {
 /** Skips unreadable notes. */
 export const readNotes = (doc: Y.Doc): StoredNote[] =>
   [...doc.getMap(FRONT).entries()].flatMap(([key, value]) => {
-    if (!key.startsWith(PREFIX) || typeof value !== 'string') return []
-    try {
-      return { ...DraftNote.parse(JSON.parse(value)), key }
-    } catch {
-      return []
-    }
+    const note = key.startsWith(PREFIX) && parseUntrustedJson(DraftNote, value)
+    return note ? { ...note, key } : []
   })

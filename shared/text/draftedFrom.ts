@@ -1,6 +1,7 @@
 /** What a summary was drafted from. Like draft notes, these are keys of `front`: synced, but never exported or adopted. */
 import type * as Y from 'yjs'
 import { z } from 'zod'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { FRONT } from './roots.ts'
 
 /** Includes the format's version. */
@@ -14,10 +15,5 @@ export const markDraftedFrom = (doc: Y.Doc, stamps: Stamps): void =>
   void doc.getMap(FRONT).set(KEY, JSON.stringify(stamps))
 
 /** Null for a summary without stamps, such as an imported one. */
-export function readDraftedFrom(doc: Y.Doc): Stamps | null {
-  try {
-    return Stamps.parse(JSON.parse(String(doc.getMap(FRONT).get(KEY))))
-  } catch {
-    return null
-  }
-}
+export const readDraftedFrom = (doc: Y.Doc): Stamps | null =>
+  parseUntrustedJson(Stamps, doc.getMap(FRONT).get(KEY))

@@ -3,6 +3,7 @@ import type * as Y from 'yjs'
 import { z } from 'zod'
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { hashOf } from '#shared/plan/lib/hash.ts'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { FRONT } from './roots.ts'
 
 /** Includes the format's version. */
@@ -35,14 +36,9 @@ export const settleWarning = (doc: Y.Doc, warning: FactWarning): void =>
 
 /** Skips unreadable ones. */
 export const readWarnings = (doc: Y.Doc): FactWarning[] =>
-  [...doc.getMap(FRONT).entries()].flatMap(([key, value]) => {
-    if (!key.startsWith(PREFIX) || typeof value !== 'string') return []
-    try {
-      return FactWarning.parse(JSON.parse(value))
-    } catch {
-      return []
-    }
-  })
+  [...doc.getMap(FRONT).entries()].flatMap(
+    ([key, value]) => (key.startsWith(PREFIX) && parseUntrustedJson(FactWarning, value)) || [],
+  )
 
 /** A warning's words, and the block that has them. What was left out is at the top. */
 export function placeOfWarning(

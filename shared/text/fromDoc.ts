@@ -19,6 +19,7 @@ import { joinMarkedText, type Mark, type MarkedText } from '#shared/plan/blocks/
 import { mastheadOf } from '#shared/plan/blocks/masthead.ts'
 import { isSameReadAs, parseReadAs, READ_AS, type ReadAs } from '#shared/plan/blocks/readAs.ts'
 import { SummaryRef } from '#shared/plan/blocks/summaryRef.ts'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { placeCells } from './placeCells.ts'
 import { parsePeriod } from './period.ts'
 import { BODY, NODE_DEPTH, NODES } from './schema.ts'
@@ -41,21 +42,12 @@ const Numbering = z
   .length(4)
   .catch([...DEFAULT_NUMBERING])
 
-const json = (value: unknown): unknown => {
-  if (typeof value !== 'string') return null
-  try {
-    return JSON.parse(value)
-  } catch {
-    return null
-  }
-}
-
 /** The data outside the body; an absent or unreadable field has its default. */
 export const frontOf = (doc: Y.Doc): Front => frontOfValues(frontValuesOf(doc))
 
 export function frontOfValues(values: Readonly<Record<string, unknown>>): Front {
   const map = new Map(Object.entries(values))
-  const summary = map.has('summary') && SummaryRef.safeParse(json(map.get('summary'))).data
+  const summary = parseUntrustedJson(SummaryRef, map.get('summary'))
   const decisions = decisionsIn(values)
   const fields = FIELD_PLACEMENTS.find((placement) => placement === map.get('fields'))
   return {
@@ -63,7 +55,7 @@ export function frontOfValues(values: Readonly<Record<string, unknown>>): Front 
     organisation: Text.parse(map.get('organisation') ?? null),
     period: parsePeriod(map.get('period')),
     kind: Kind.parse(map.get('kind') ?? null),
-    numbering: Numbering.parse(json(map.get('numbering'))),
+    numbering: parseUntrustedJson(Numbering, map.get('numbering')) ?? Numbering.parse(null),
     ...mastheadOf({ letterhead: map.get('letterhead'), documentNumber: map.get('documentNumber') }),
     ...(fields && { fields }),
     ...(map.get('annexForm') === 'compact' && { annexForm: 'compact' }),

@@ -1,4 +1,5 @@
 /** The places where a quote stands in a text, with or without labels (lineLabel.ts), and the words around each. */
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { type Anchor, MAX_OTHERS, OTHER_SIDE_LENGTH, SIDE_LENGTH } from './anchorSchema.ts'
 import { type QuoteHit, hitsOf, type SearchText, searchTextOf, spanOfHit, unbroken } from './findQuote.ts'
 import { labelLength, unlabelled } from './lineLabel.ts'
@@ -10,16 +11,10 @@ export type Sides = Pick<Anchor, 'before' | 'after'>
 export type QuoteOccurrence = SpotSpan & Sides & Pick<Anchor, 'block'>
 export type QuoteWithSides = Sides & Pick<Anchor, 'quote'>
 
-const bareTexts = new WeakMap<SearchText, SearchText>()
-
 /** The text without its labels. */
-export function bareText(text: SearchText): SearchText {
-  const bare =
-    bareTexts.get(text) ??
-    searchTextOf(text.passages.map(({ block, text }) => ({ block, text: unlabelled(text) })))
-  bareTexts.set(text, bare)
-  return bare
-}
+export const bareText = memoizeWeak(({ passages }: SearchText): SearchText =>
+  searchTextOf(passages.map(({ block, text }) => ({ block, text: unlabelled(text) }))),
+)
 
 /** Where a span of `bareText` is in the text itself. */
 export function withLabels({ passages }: SearchText, { from, to }: SpotSpan): SpotSpan {

@@ -1,20 +1,14 @@
 import type * as Y from 'yjs'
 import { z } from 'zod'
 import { isReadPeriod, PERIOD_KEY, StoredPeriod } from '#shared/plan/blocks/storedPeriod.ts'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { FRONT } from './roots.ts'
 
 const Text = z.string().nullable().catch(null)
 const Lenient = z.object({ ...StoredPeriod.shape, from: Text, to: Text, text: Text })
 
 /** Null if the stored value is absent or unreadable. */
-export function parsePeriod(value: unknown): StoredPeriod | null {
-  if (typeof value !== 'string') return null
-  try {
-    return Lenient.parse(JSON.parse(value))
-  } catch {
-    return null
-  }
-}
+export const parsePeriod = (value: unknown): StoredPeriod | null => parseUntrustedJson(Lenient, value)
 
 /** Stores the period, unless the document has it already. */
 export function writePeriod(doc: Y.Doc, period: StoredPeriod | null): void {

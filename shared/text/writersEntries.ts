@@ -1,9 +1,13 @@
 /** The entries of the `front` map that can keep words which the text has lost. Only writers get them (RULES W20). */
+import { z } from 'zod'
 import * as Y from 'yjs'
 import { givenName } from '#shared/plan/decisions/owners.ts'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { isDecisionKey } from './decisionKeys.ts'
 import { nameInVerdictKey } from '#shared/upgrade/front/verdictKeys.ts'
 import { BODY, FRONT } from './roots.ts'
+
+const Named = z.object({ name: z.string() })
 
 /** Begins the key that others get in such an entry's place. */
 export const BLANK_KEY = 'blank.'
@@ -12,15 +16,8 @@ export const BLANK_KEY = 'blank.'
 const NOTE = /^(?:fact|note)\./u
 
 /** The person whom a decision names. It is not validated, so that the relay's workers start without loading zod. */
-function nameIn(key: string, value: unknown): string | undefined {
-  if (!isDecisionKey(key)) return nameInVerdictKey(key)
-  try {
-    const { name } = JSON.parse(String(value)) as { name?: unknown }
-    return typeof name === 'string' ? name : undefined
-  } catch {
-    return undefined
-  }
-}
+const nameIn = (key: string, value: unknown): string | undefined =>
+  isDecisionKey(key) ? parseUntrustedJson(Named, value)?.name : nameInVerdictKey(key)
 
 function wordsOf(doc: Y.Doc): string {
   const texts = doc.getXmlFragment(BODY).createTreeWalker((node) => node instanceof Y.XmlText)

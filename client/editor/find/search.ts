@@ -1,6 +1,7 @@
 import { type Editor, Extension } from '@tiptap/core'
 import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state'
 import { Decoration, DecorationSet } from '@tiptap/pm/view'
+import { cacheByInputs } from '#shared/plan/lib/memoize.ts'
 import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { forEachTextBlock, inlineText } from '../commands/replaceText.ts'
 import { repeatScroll } from '../layout/chunks.ts'
@@ -17,7 +18,7 @@ export type Match = { from: number; to: number }
 const HIGHLIGHTS = 250
 
 const key = new PluginKey<Query | null>('search')
-const cache = new WeakMap<Query, { doc: unknown; matches: Match[] }>()
+const cached = cacheByInputs<Match[]>()
 
 function findMatches(state: EditorState, query: Query): Match[] {
   const typed = labelledTextOf(state)
@@ -40,9 +41,7 @@ export function searchResults(state: EditorState): { matches: readonly Match[]; 
   const query = key.getState(state)
   if (!query) return { matches: [], current: -1 }
   const { doc, selection } = state
-  const cached = cache.get(query)
-  const matches = cached?.doc === doc ? cached.matches : findMatches(state, query)
-  cache.set(query, { doc, matches })
+  const matches = cached(query, [doc], () => findMatches(state, query))
   return {
     matches,
     current: matches.findIndex(({ from, to }) => from === selection.from && to === selection.to),

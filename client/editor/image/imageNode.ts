@@ -1,7 +1,7 @@
 import { type Editor, Node, type NodeViewRenderer } from '@tiptap/core'
 import { Plugin, Selection } from '@tiptap/pm/state'
 import { ImageAttrs } from '#shared/plan/blocks/image.ts'
-import { parseUntrustedJson } from '#shared/text/merge/node.ts'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { ATTRIBUTES, NODES } from '#shared/text/schema.ts'
 import { fileWords } from '../../ui/files/messages.ts'
 import { messagesNow } from '../../i18n/messages.ts'

@@ -1,6 +1,8 @@
 import { Extension, isMacOS } from '@tiptap/core'
 import { Plugin, Selection, TextSelection } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
+import { sameList } from '#shared/text/merge/node.ts'
 import { isLong } from './longText.ts'
 import { scrollAnchoring } from './scrollAnchor.ts'
 
@@ -27,19 +29,11 @@ const pieces = <T>(children: readonly T[]): T[][] =>
 
 /** Splits children into chunks, reusing the previous boundaries in `starts`. */
 export function splitIntoChunks<T>(children: readonly T[], starts: ReadonlySet<T>): T[][] {
-  const chunks: T[][] = []
-  for (const child of children) {
-    const chunk = chunks.at(-1)
-    if (chunk === undefined || starts.has(child)) chunks.push([child])
-    else chunk.push(child)
-  }
+  const chunks = splitRuns(children, (child) => !starts.has(child))
   return chunks.length > LOOSE * Math.ceil(children.length / CHUNK_SIZE)
     ? pieces(children)
     : chunks.flatMap((chunk) => (chunk.length > MAX_CHUNK_SIZE ? pieces(chunk) : [chunk]))
 }
-
-const isSame = (a: readonly Node[], b: readonly Node[]): boolean =>
-  a.length === b.length && a.every((child, index) => child === b[index])
 
 const isSlottable = (node: Node): node is Element | Text => node instanceof Element || node instanceof Text
 
@@ -78,7 +72,7 @@ class Chunks {
       const slot = before.get(start) ?? document.createElement('slot')
       const next: Element | null = last === null ? this.root.firstElementChild : last.nextElementSibling
       if (slot !== next) this.root.insertBefore(slot, next)
-      if (!isSame(slot.assignedNodes(), children)) {
+      if (!sameList(slot.assignedNodes(), children)) {
         slot.part.add('chunk')
         slot.style.setProperty('--blocks', String(children.length))
         slot.assign(...children)

@@ -1,6 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect, useState } from 'react'
 import { BlockId } from '#shared/plan/ids.ts'
+import { countLeading } from '#shared/plan/lib/countLeading.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 
 /** A section is active once its heading is within this fraction of the viewport. */
@@ -19,16 +20,10 @@ function currentHeadings(editor: Editor, blocks: ReadonlyMap<unknown, BlockId>):
 }
 
 /** Binary search for the last heading that is reached. */
-function lastReached(headings: readonly Heading[], isReached: (heading: Heading) => boolean): BlockId | null {
-  let [from, to] = [0, headings.length]
-  while (from < to) {
-    const middle = (from + to) >> 1
-    const heading = headings[middle]
-    if (heading !== undefined && isReached(heading)) from = middle + 1
-    else to = middle
-  }
-  return headings[from - 1]?.block ?? null
-}
+const lastReached = (
+  headings: readonly Heading[],
+  isReached: (heading: Heading) => boolean,
+): BlockId | null => headings[countLeading(headings, isReached) - 1]?.block ?? null
 
 /**
  * Scroll spy: the last section whose heading has reached the upper viewport. The first at the top, the last at the

@@ -1,30 +1,21 @@
 /** The words that the paper prints in its annex. They stay text, and only look like notes. */
 import { Decoration } from '@tiptap/pm/view'
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { cacheByInputs, memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import type { Reading } from '#shared/reading/reader/entries.ts'
 import { annexedRanges, entriesByBlock } from '#shared/reading/render/printedFields.ts'
 import type { TypedPlanState } from './typedPlan.ts'
 
 export type AnnexNoteRanges = readonly { from: number; to: number }[]
 
-export const sameItems = <T>(a: readonly T[], b: readonly T[]): boolean =>
-  a.length === b.length && a.every((item, index) => item === b[index])
-
 export const NO_NOTES: AnnexNoteRanges = []
 const entriesOf = memoizeWeak(entriesByBlock)
-const known = new WeakMap<Block, { entries: readonly Reading[]; notes: AnnexNoteRanges }>()
+const cached = cacheByInputs<AnnexNoteRanges>()
 
 /** A block's ranges that an annex would take. Returns the same array while the block and its entries are unchanged. */
 export function notesOf(plan: Plan, block: Block): AnnexNoteRanges {
   const entries = entriesOf(plan).get(block.id)
-  if (entries === undefined) return NO_NOTES
-  const before = known.get(block)
-  if (before && sameItems(before.entries, entries)) return before.notes
-  const notes = annexedRanges(block, entries)
-  known.set(block, { entries, notes })
-  return notes
+  return entries === undefined ? NO_NOTES : cached(block, entries, () => annexedRanges(block, entries))
 }
 
 type ReadBlocks = Pick<TypedPlanState, 'plan' | 'blocks'>

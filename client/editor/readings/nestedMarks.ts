@@ -1,22 +1,15 @@
 import type { Node } from '@tiptap/pm/model'
 import { type Decoration, DecorationSet, type DecorationSource } from '@tiptap/pm/view'
 import type { Block } from '#shared/plan/blocks/block.ts'
+import { cacheByInputs } from '#shared/plan/lib/memoize.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { NO_NOTES, noteDecorations, notesOf, sameItems } from './annexNotes.ts'
+import { NO_NOTES, noteDecorations, notesOf } from './annexNotes.ts'
 import { barDecoration, BlockDecorations } from './blockDecorations.ts'
 import { cachedBlocks } from './blocks.ts'
 import { barOf, keyOfSums, sumDecorations, sumMarksOf } from './lineMarks.ts'
 
-const sources = new WeakMap<Node, { inputs: readonly unknown[]; source: DecorationSource }>()
-
 /** ProseMirror skips a node whose decorations are the same object. */
-function memoized(node: Node, inputs: readonly unknown[], create: () => DecorationSource): DecorationSource {
-  const before = sources.get(node)
-  if (before && sameItems(before.inputs, inputs)) return before.source
-  const source = create()
-  sources.set(node, { inputs, source })
-  return source
-}
+const memoized = cacheByInputs<DecorationSource>()
 
 /** The bars, the sums and the annex's notes in a top-level list or table. */
 export function nestedMarks(top: Node, plan: Plan, hasAnnex: boolean): DecorationSource | undefined {

@@ -3,6 +3,7 @@ import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import type { Transaction } from '@tiptap/pm/state'
 import { ReplaceStep } from '@tiptap/pm/transform'
 import { useSyncExternalStore } from 'react'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { createObservable, type Observable } from '../../lib/observable.ts'
 import { isLong } from '../layout/longText.ts'
 import { isInOneUndo } from '../yjs/undo.ts'
@@ -60,15 +61,11 @@ function createPlanStore(editor: Editor): PlanStore {
   return { get: published.get, subscribe: published.subscribe, flush }
 }
 
-const stores = new WeakMap<Editor, PlanStore>()
+const storeOf = memoizeWeak(createPlanStore)
 const NO_STORE: PlanStore = { ...createObservable(null), flush: () => undefined }
 
-export function planStoreOf(editor: Editor | null): PlanStore {
-  if (editor === null) return NO_STORE
-  const store = stores.get(editor) ?? createPlanStore(editor)
-  stores.set(editor, store)
-  return store
-}
+export const planStoreOf = (editor: Editor | null): PlanStore =>
+  editor === null ? NO_STORE : storeOf(editor)
 
 /** Renders only when the selected value changes. `select` must return a primitive or a part of the state. */
 export function usePlanSelector<T>(editor: Editor | null, select: (typed: TypedPlanState) => T): T | null {

@@ -4,17 +4,17 @@ import { Plugin } from '@tiptap/pm/state'
 import type { DecorationSet } from '@tiptap/pm/view'
 import { check, type Finding } from '#shared/plan/check/check.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { cacheByInputs, memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { monthlessHeadings } from '#shared/reading/paper/monthlessHeadings.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import type { Reading } from '#shared/reading/reader/entries.ts'
 import { signatureLines } from '#shared/reading/render/signatures.ts'
-import { currentLanguage, type Language } from '../../i18n/language.ts'
+import { currentLanguage } from '../../i18n/language.ts'
 import { lastReading } from '../../sync/merge/lastReading.ts'
 import { bindingOf } from '../yjs/binding.ts'
 import { undoRepairKey } from '../yjs/safeUndo.ts'
 import { repairTails } from '../yjs/undoTails.ts'
-import { type AnnexNoteRanges, notesOf, sameItems } from './annexNotes.ts'
+import { type AnnexNoteRanges, notesOf } from './annexNotes.ts'
 import { shownReadings } from './entryRefs.ts'
 import { barOf, keyOfSums, type SumMark, sumMarksOf } from './lineMarks.ts'
 import { nestedMarks } from './nestedMarks.ts'
@@ -26,16 +26,7 @@ export const findingsOf = memoizeWeak(({ plan, front, blocks }: TypedPlanState):
   check(plan, front, blocks),
 )
 
-const cache = new WeakMap<
-  Node,
-  {
-    readings: readonly Reading[]
-    notes: AnnexNoteRanges | null
-    sums: string
-    language: Language
-    set: DecorationSet
-  }
->()
+const cached = cacheByInputs<DecorationSet>()
 
 /** `decorateReadings`, memoized by node, readings, notes, sums and language. */
 function readingsOf(
@@ -45,13 +36,8 @@ function readingsOf(
   notes: AnnexNoteRanges | null,
   marks: readonly SumMark[],
 ): DecorationSet {
-  const before = cache.get(node)
-  const [language, sums] = [currentLanguage(), keyOfSums(marks)]
-  const isSame = before?.language === language && before.notes === notes && before.sums === sums
-  if (isSame && sameItems(before.readings, readings)) return before.set
-  const set = decorateReadings(node, id, readings, notes, marks)
-  cache.set(node, { readings, notes, sums, language, set })
-  return set
+  const inputs = [currentLanguage(), notes, keyOfSums(marks), ...readings]
+  return cached(node, inputs, () => decorateReadings(node, id, readings, notes, marks))
 }
 
 /** Gives `TypedPlanExtension` the reader, which loads after the editor. */

@@ -1,5 +1,6 @@
 /** Sentences that state another value than their entry has, for 检查 and the last look. */
 import type { Finding } from '#shared/plan/check/check.ts'
+import { cacheByInputs } from '#shared/plan/lib/memoize.ts'
 import {
   type Contradiction,
   contradictionsOf,
@@ -8,20 +9,13 @@ import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { findingWords } from './messages.ts'
 
-const cache = new WeakMap<TypedPlanState, { names: string; found: readonly Contradiction[] }>()
+const cached = cacheByInputs<readonly Contradiction[]>()
 
 /** The badge and the panel share one search of each published plan. */
-export function contradictionsIn(
+export const contradictionsIn = (
   typed: TypedPlanState,
   members: readonly string[],
-): readonly Contradiction[] {
-  const names = members.join('\n')
-  const known = cache.get(typed)
-  if (known?.names === names) return known.found
-  const found = contradictionsOf(typed, members)
-  cache.set(typed, { names, found })
-  return found
-}
+): readonly Contradiction[] => cached(typed, members, () => contradictionsOf(typed, members))
 
 export function contradictionText({ field, value, stated }: Finding & { kind: 'contradiction' }): string {
   const words = messagesNow(findingWords)

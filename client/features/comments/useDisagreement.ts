@@ -4,6 +4,7 @@ import type { Disagreement } from '#shared/documents/lastLook/disagreements.ts'
 import type { CommentDecision } from '#shared/record/consultation.ts'
 import { isSuggestion } from '#shared/record/threadOutcomes.ts'
 import type { Thread } from '#shared/record/threads.ts'
+import { watchDoc } from '../../lib/watchDoc.ts'
 import { loadEngine } from '../../sync/merge/loadEngine.ts'
 
 /** The text is compared again once typing has paused for this long. */
@@ -19,7 +20,6 @@ export function useDisagreement(
   useEffect(() => {
     if (decision === null || !isSuggestion(thread)) return undefined
     let isCurrent = true
-    let timer: ReturnType<typeof setTimeout> | undefined
     const compare = (): void =>
       void loadEngine().then(
         ({ disagreements }) => {
@@ -28,16 +28,11 @@ export function useDisagreement(
         // Offline, the comparison may not be on this device yet. The next edit tries again.
         () => undefined,
       )
-    const onUpdate = (): void => {
-      clearTimeout(timer)
-      timer = setTimeout(compare, PAUSE_MS)
-    }
     compare()
-    doc.on('update', onUpdate)
+    const stop = watchDoc(doc, PAUSE_MS, compare, 'debounce')
     return () => {
       isCurrent = false
-      doc.off('update', onUpdate)
-      clearTimeout(timer)
+      stop()
     }
   }, [doc, thread, decision])
   return found?.decision === decision ? found : undefined

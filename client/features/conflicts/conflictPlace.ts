@@ -5,8 +5,8 @@ import { BlockId } from '#shared/plan/ids.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { type Conflict, CONTEXT_LENGTH } from '#shared/text/merge/merging/conflict.ts'
 import { idsOf, type Node, textOf } from '#shared/text/merge/node.ts'
-import { NODES } from '#shared/text/schema.ts'
 import type { ChangeAuthors, TracedChange } from '#shared/wire/history.ts'
+import { blocksAndCellsIn } from '#shared/writing/merge/present.ts'
 
 /** A row's number says less about it than its words. */
 const SERIAL = /^[\d\s.、()（）]*$/u
@@ -43,15 +43,10 @@ export function movedWords(doc: Y.Doc, { kind, patch }: Conflict): string {
   return letters.slice(0, CONTEXT_LENGTH).join('') + (letters.length > CONTEXT_LENGTH ? '…' : '')
 }
 
-const blocksIn = (nodes: readonly Node[]): Node[] =>
-  nodes.flatMap((node) =>
-    node.type === NODES.table || node.type === NODES.tableRow ? blocksIn(node.children) : node,
-  )
-
 function textsOf(nodes: readonly Node[], cell: string | null): Map<BlockId, string> {
   const entries: [unknown, string][] =
     cell === null
-      ? blocksIn(nodes).map((node) => [idsOf(node)[0], textOf(node)])
+      ? blocksAndCellsIn(nodes).map((node) => [idsOf(node)[0], textOf(node)])
       : [[cell, nodes.map(textOf).join('\n')]]
   return new Map(
     entries.flatMap(([id, text]) => {

@@ -9,6 +9,7 @@ import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import type { ConflictChoice } from '#shared/record/conflicts.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
+import { untilEdited } from '#shared/text/untilEdited.ts'
 import { UNDECIDED } from '#shared/writing/fields/fieldWords.ts'
 import { applyChoice } from '#shared/writing/merge/resolve.ts'
 
@@ -53,18 +54,11 @@ function rowsOf(doc: Y.Doc, reader: Reader): ComparedRow[] {
 
 type Today = { reader: Reader; rows: ComparedRow[]; state: Uint8Array }
 
-const cache = new WeakMap<Y.Doc, Today>()
-
 /** All cards share one incremental reader, until the text changes. */
-function todayOf(doc: Y.Doc): Today {
-  const known = cache.get(doc)
-  if (known !== undefined) return known
+const todayOf = untilEdited((doc): Today => {
   const reader = makeReader()
-  const today = { reader, rows: rowsOf(doc, reader), state: Y.encodeStateAsUpdate(doc) }
-  cache.set(doc, today)
-  doc.once('update', () => cache.delete(doc))
-  return today
-}
+  return { reader, rows: rowsOf(doc, reader), state: Y.encodeStateAsUpdate(doc) }
+})
 
 /** The earlier row of each row. One whose kind has changed is known by its title. */
 function pairRows(

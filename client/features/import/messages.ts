@@ -1,7 +1,7 @@
 import type { Unreadable } from '#shared/reading/inputs/decode.ts'
 import { OMISSION_NAMES, type OmissionKind } from '#shared/reading/inputs/omissions.ts'
 import { messages } from '../../i18n/messages.ts'
-import { plural } from '../../i18n/readings.ts'
+import { joined, plural } from '../../i18n/readings.ts'
 
 /** Why an import failed: an unreadable file, a timeout (`too-much`), or an internal error. */
 export type ImportProblem = Unreadable | 'too-much' | 'failed'
@@ -65,9 +65,6 @@ const enProblems: Record<ImportProblem, string> = {
   failed: 'This could not be read. Copy the text and paste it here instead; your file was not changed.',
 }
 
-const joinPresent = (parts: readonly (string | null)[], separator: string): string =>
-  parts.filter((part) => part !== null).join(separator)
-
 const englishList = new Intl.ListFormat('en-GB')
 
 export const importWords = messages({
@@ -99,7 +96,7 @@ export const importWords = messages({
     removeClutter: '去掉',
     outline: '识别出的大纲',
     counts: (goals: number, items: number) =>
-      joinPresent([goals > 0 ? `${goals} 个目标` : null, items > 0 ? `${items} 项工作` : null], '，'),
+      joined([goals > 0 ? `${goals} 个目标` : null, items > 0 ? `${items} 项工作` : null], '，'),
     beforeFirst: '（标题之前的文字）',
     untitled: '未命名计划',
     import: '导入',
@@ -109,7 +106,7 @@ export const importWords = messages({
     summary: (sections: number, goals: number, items: number) =>
       sections + goals + items === 0
         ? '没有识别出小节、目标或工作，文字会原样保留。'
-        : `识别到 ${joinPresent(
+        : `识别到 ${joined(
             [
               sections > 0 ? `${sections} 节` : null,
               goals > 0 ? `${goals} 个目标` : null,
@@ -133,13 +130,13 @@ export const importWords = messages({
     clutterRemoved: (count) => `已移除 ${count} 處網頁內容`,
     removeClutter: '移除',
     counts: (goals, items) =>
-      joinPresent([goals > 0 ? `${goals} 項目標` : null, items > 0 ? `${items} 項工作` : null], '，'),
+      joined([goals > 0 ? `${goals} 項目標` : null, items > 0 ? `${items} 項工作` : null], '，'),
     places: { cursor: '加在游標處' },
     problem: (why) => hantProblems[why],
     summary: (sections, goals, items) =>
       sections + goals + items === 0
         ? '沒有辨識出小節、目標或工作，文字會原樣保留。'
-        : `辨識到 ${joinPresent(
+        : `辨識到 ${joined(
             [
               sections > 0 ? `${sections} 節` : null,
               goals > 0 ? `${goals} 項目標` : null,
@@ -177,7 +174,7 @@ export const importWords = messages({
     removeClutter: 'Remove',
     outline: 'Outline that was recognised',
     counts: (goals, items) =>
-      joinPresent([goals > 0 ? plural(goals, 'goal') : null, items > 0 ? plural(items, 'task') : null], ', '),
+      joined([goals > 0 ? plural(goals, 'goal') : null, items > 0 ? plural(items, 'task') : null], ', '),
     beforeFirst: '(text before the first heading)',
     untitled: 'Untitled plan',
     import: 'Import',

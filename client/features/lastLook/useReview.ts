@@ -8,6 +8,7 @@ import {
 import type { WriterSync } from '#shared/wire/adoption.ts'
 import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { call } from '../../api/call.ts'
+import { watchDoc } from '../../lib/watchDoc.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { useMemberNames } from '../../ui/useNames.ts'
@@ -24,20 +25,7 @@ export function useReview(
 ): TextReview & RecordReview & { refresh: () => void } {
   const [readAt, setReadAt] = useState(() => ({ doc, now: Date.now() }))
   const state = useSyncExternalStore(journal.state.subscribe, journal.state.get)
-  useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined
-    const onUpdate = (): void => {
-      timer ??= setTimeout(() => {
-        timer = undefined
-        setReadAt({ doc, now: Date.now() })
-      }, REREAD_MS)
-    }
-    doc.on('update', onUpdate)
-    return () => {
-      doc.off('update', onUpdate)
-      clearTimeout(timer)
-    }
-  }, [doc])
+  useEffect(() => watchDoc(doc, REREAD_MS, () => setReadAt({ doc, now: Date.now() })), [doc])
   const members = useMemberNames(journal, true)
   const text = useMemo(() => reviewText(readAt.doc, meetingDate, members), [readAt, meetingDate, members])
   const record = useMemo(() => reviewRecord(readAt.doc, state, readAt.now), [readAt, state])

@@ -1,35 +1,27 @@
 /** The text as the projector shows it: one section at a time, with the open comments on their words. */
 import type { ExportThread } from '#shared/documents/export/comments.ts'
+import { isBlankParagraph } from '#shared/documents/export/pages.ts'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { ANNEX_IDS } from '#shared/reading/render/annex.ts'
 import type { RenderedBlock, RenderedRun, TextBlock } from '#shared/reading/render/tree.ts'
-import { blockText, runsText } from '#shared/reading/render/walk.ts'
+import { runsText } from '#shared/reading/render/walk.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import { drawnEdits } from '#shared/text/suggestion.ts'
 
 export type OpenThread = { thread: Thread; range: ExportThread['range'] }
 export type MeetingSection = { blocks: RenderedBlock[]; threads: Thread[] }
 
-const isBlank = (block: RenderedBlock): boolean =>
-  block.type === 'paragraph' && blockText(block).trim() === ''
-
 /** Splits at the highest headings below the title or, if there are none, at the months. The annex is a section too. */
 export function splitSections(all: readonly RenderedBlock[]): RenderedBlock[][] {
-  const blocks = all.filter((block) => !isBlank(block))
+  const blocks = all.filter((block) => !isBlankParagraph(block))
   const top = blocks.reduce(
     (least, block) => (block.type === 'heading' && block.level > 0 ? Math.min(least, block.level) : least),
     Infinity,
   )
   const starts = (block: RenderedBlock): boolean =>
     block.type === 'heading' ? block.level === top : block.type === 'monthHeading' && top === Infinity
-  const sections: RenderedBlock[][] = []
-  for (const block of blocks) {
-    const section = sections.at(-1)
-    if (section === undefined || starts(block) || ('id' in block && block.id === ANNEX_IDS.label))
-      sections.push([block])
-    else section.push(block)
-  }
-  return sections
+  return splitRuns(blocks, (block) => !starts(block) && !('id' in block && block.id === ANNEX_IDS.label))
 }
 
 /** A stretch of one paragraph. `insert` replaces it; without that it is only highlighted. */

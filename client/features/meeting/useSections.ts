@@ -6,6 +6,7 @@ import { renderPlan } from '#shared/reading/paper/render.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { withoutInternal } from '#shared/record/consultation/progress.ts'
 import { listThreads, type Thread, type Threads } from '#shared/record/threads.ts'
+import { watchDoc } from '../../lib/watchDoc.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useRecord } from '../../sync/record/useRecord.ts'
 import { type MeetingSection, meetingSectionsOf } from './sections.ts'
@@ -37,19 +38,6 @@ function showDraft(doc: Y.Doc, threads: Threads, held: readonly Thread[]): Shown
 export function useDraftSections({ doc, journal }: PlanSession, held: readonly Thread[]): Shown {
   const threads = useRecord(journal, 'threads').state
   const [text, setText] = useState({ doc })
-  useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined
-    const refresh = (): void => {
-      timer ??= setTimeout(() => {
-        timer = undefined
-        setText({ doc })
-      }, REFRESH_MS)
-    }
-    doc.on('update', refresh)
-    return () => {
-      clearTimeout(timer)
-      doc.off('update', refresh)
-    }
-  }, [doc])
+  useEffect(() => watchDoc(doc, REFRESH_MS, () => setText({ doc })), [doc])
   return useMemo(() => showDraft(text.doc, threads, held), [text, threads, held])
 }

@@ -5,6 +5,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { type FactWarning, placeOfWarning, settleWarning } from '#shared/text/factWarnings.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { watchDoc } from '../../lib/watchDoc.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { polishWords } from './messages.ts'
 import { WarningList } from './WarningList.tsx'
@@ -20,18 +21,7 @@ export default function OpenWarnings({ doc, onGo }: OpenWarningsProps) {
   const isChair = useMe().role === 'chair'
   const section = useRef<HTMLElement>(null)
   const [warnings, setWarnings] = useState(() => openWarnings(doc))
-  useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined
-    const onUpdate = (): void => {
-      clearTimeout(timer)
-      timer = setTimeout(() => setWarnings(openWarnings(doc)), PAUSE_MS)
-    }
-    doc.on('update', onUpdate)
-    return () => {
-      doc.off('update', onUpdate)
-      clearTimeout(timer)
-    }
-  }, [doc])
+  useEffect(() => watchDoc(doc, PAUSE_MS, () => setWarnings(openWarnings(doc)), 'debounce'), [doc])
   if (warnings.length === 0) return null
 
   const show = (warning: FactWarning): void => {

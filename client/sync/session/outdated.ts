@@ -3,6 +3,7 @@
  * document (RULES W13).
  */
 import * as Y from 'yjs'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import { Role, Stage } from '#shared/record/roles.ts'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
@@ -18,19 +19,14 @@ export function restoreAccess(kept: AccessMessage | null): AccessMessage | null 
   return { ...kept, mayWrite: role.success && stage.success && mayWrite(role.data, stage.data) }
 }
 
-const copies = new WeakMap<Y.Doc, Y.Doc>()
-
 /** A cached one-way mirror of a document. */
-function copyOf(doc: Y.Doc): Y.Doc {
-  const known = copies.get(doc)
-  if (known !== undefined) return known
+const copyOf = memoizeWeak((doc: Y.Doc): Y.Doc => {
   const copy = new Y.Doc()
   Y.applyUpdate(copy, Y.encodeStateAsUpdate(doc))
   doc.on('update', (update: Uint8Array) => Y.applyUpdate(copy, update))
   doc.on('destroy', () => copy.destroy())
-  copies.set(doc, copy)
   return copy
-}
+})
 
 export const docForEditor = (doc: Y.Doc, access: AccessMessage | null): Y.Doc =>
   isOutdated(access) ? copyOf(doc) : doc

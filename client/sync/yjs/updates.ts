@@ -1,4 +1,5 @@
 import * as Y from 'yjs'
+import { countLeading } from '#shared/plan/lib/countLeading.ts'
 import { disableFormattingCleanup } from './formattingCleanup.ts'
 
 /** `Y.mergeUpdates` is quadratic in the number of updates, and each keystroke is one. */
@@ -22,13 +23,7 @@ export type ClockSpan = { clock: number; len: number }
 
 /** Whether one of the sorted ranges includes this one. */
 function isWithin(sorted: readonly ClockSpan[], { clock, len }: ClockSpan): boolean {
-  let [low, high] = [0, sorted.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((sorted[middle]?.clock ?? 0) <= clock) low = middle + 1
-    else high = middle
-  }
-  const range = sorted[low - 1]
+  const range = sorted[countLeading(sorted, (one) => one.clock <= clock) - 1]
   return range !== undefined && clock + len <= range.clock + range.len
 }
 

@@ -1,5 +1,6 @@
 import { Redis } from 'ioredis'
 import type { Logger } from 'pino'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { describeFailure } from '../../lib/serviceUrl.ts'
 import { randomId } from '../../store/secrets.ts'
 import { type Bus, BUS_VERSION, RelayHint } from './messages.ts'
@@ -72,12 +73,9 @@ export class RedisBus implements Bus {
   }
 
   private parse(json: string): RelayHint[] {
-    try {
-      return Messages.parse(JSON.parse(json))
-    } catch {
-      this.log.warn('ignored a malformed message from Redis')
-      return []
-    }
+    const hints = parseUntrustedJson(Messages, json)
+    if (hints === null) this.log.warn('ignored a malformed message from Redis')
+    return hints ?? []
   }
 
   private readonly reportOutage = (cause: unknown): void => {

@@ -1,5 +1,6 @@
 /** Why https does not answer with this installation, and what to do about it. */
 import { z } from 'zod'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { tr } from '../../lib/locale.ts'
 import { CADDY, SERVICE } from './places.ts'
 import type { ProbeResponse, Sight } from './probe.ts'
@@ -57,14 +58,9 @@ export function causeOf({ service, caddy, addresses }: Sight, domain: string): C
 
 const IssuerError = z.object({ identifier: z.string(), issuer: z.string(), error: z.string() })
 
-function issuerErrorIn(line: string): z.infer<typeof IssuerError>[] {
-  try {
-    return [IssuerError.parse(JSON.parse(line))]
-  } catch {
-    // The journal also has systemd's own lines.
-    return []
-  }
-}
+/** The journal also has systemd's own lines. */
+const issuerErrorIn = (line: string): z.infer<typeof IssuerError> | [] =>
+  parseUntrustedJson(IssuerError, line) ?? []
 
 /** Let's Encrypt's last reason. Debian's Caddy then tries ZeroSSL, which always refuses its account. */
 export const refusalIn = (log: readonly string[], domain: string): string | undefined =>

@@ -3,6 +3,7 @@ import { lookup } from 'node:dns/promises'
 import { get as getHttp, type IncomingMessage } from 'node:http'
 import { get as getHttps } from 'node:https'
 import { networkInterfaces } from 'node:os'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { ServerStatus } from '#shared/wire/routes/server.ts'
 import { errorCode, errorMessage } from '../../lib/errors.ts'
 import type { Site } from './places.ts'
@@ -30,14 +31,8 @@ export type Sight = {
 }
 
 function identityIn(body: string): Pick<ProbeResponse, 'identity'> {
-  try {
-    const { installation, epoch } = ServerStatus.pick({ installation: true, epoch: true }).parse(
-      JSON.parse(body),
-    )
-    return { identity: `${installation} ${epoch}` }
-  } catch {
-    return {}
-  }
+  const status = parseUntrustedJson(ServerStatus.pick({ installation: true, epoch: true }), body)
+  return status ? { identity: `${status.installation} ${status.epoch}` } : {}
 }
 
 async function ask(host: string, port: number, domain: string): Promise<ProbeResponse> {

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { RobotFailure } from '#shared/record/reminders/robot.ts'
 import type { Deps } from '../../features/deps.ts'
 import { type RobotMessage, serviceOf, SERVICES } from './services.ts'
@@ -13,15 +14,6 @@ const Answer = z.union([
 
 export const isTemporary = ({ reason }: RobotFailure): boolean =>
   reason === 'busy' || reason === 'unreachable'
-
-/** The service's own code, or null if something else answered. */
-function codeOf(text: string): number | null {
-  try {
-    return Answer.parse(JSON.parse(text))
-  } catch {
-    return null
-  }
-}
 
 /** Posts one message. Never throws, because a network error may quote the address. Null means that it arrived. */
 export async function send(
@@ -39,7 +31,7 @@ export async function send(
   try {
     const { status, text } = await postJson(url, body, proxy, stop)
     const ok = status >= 200 && status < 300
-    const code = codeOf(text)
+    const code = parseUntrustedJson(Answer, text)
     if (status === PROXY_AUTHENTICATION_REQUIRED)
       return { reason: 'unreachable', cause: 'proxy', code: status }
     if (status >= 500 || status === 429 || status === 408) return { reason: 'busy', code: code || status }

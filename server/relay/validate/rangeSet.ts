@@ -1,3 +1,5 @@
+import { countLeading } from '#shared/plan/lib/countLeading.ts'
+
 /** A set of Yjs ids, stored as clock ranges per client. */
 export class RangeSet {
   /** Sorted boundaries per client: from, to, from, to, … with `to` exclusive. */
@@ -7,13 +9,7 @@ export class RangeSet {
 
   /** Index of the first boundary above `clock`. An odd index means that the clock is inside a range. */
   private static after(ends: readonly number[], clock: number): number {
-    let [low, high] = [0, ends.length]
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if ((ends[middle] ?? 0) > clock) high = middle
-      else low = middle + 1
-    }
-    return low
+    return countLeading(ends, (end) => end <= clock)
   }
 
   /** Whether all of [from, to) is in the set. */

@@ -1,10 +1,11 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { z } from 'zod'
 import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { BackupFailure, BackupStatus, CopyFailure } from '#shared/wire/backups.ts'
 import { failureCode } from '../../lib/errors.ts'
 import { Mutex } from '../../lib/mutex.ts'
+import { readJsonFile } from '../../lib/readJsonFile.ts'
 import type { Store } from '../store.ts'
 import { dailyAt, localBackups, unverifiedAt } from './dailyList.ts'
 import { writeAtomically } from './disk.ts'
@@ -23,13 +24,7 @@ type CopyRecord = z.infer<typeof CopyRecord>
 
 const recordFile = (data: string): string => join(data, 'second-copy.json')
 
-function readCopyRecord(data: string): CopyRecord | null {
-  try {
-    return CopyRecord.parse(JSON.parse(readFileSync(recordFile(data), 'utf8')))
-  } catch {
-    return null
-  }
-}
+const readCopyRecord = (data: string): CopyRecord | null => readJsonFile(CopyRecord, recordFile(data))
 
 const saveCopyRecord = (data: string, record: CopyRecord): Promise<void> =>
   writeAtomically(recordFile(data), (part) => writeFileSync(part, JSON.stringify(record)))

@@ -1,8 +1,9 @@
 /** Which backups are an installation's own, and where in a folder it may write and rotate them (RULES O8). */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { z } from 'zod'
+import { readJsonFile } from '../../lib/readJsonFile.ts'
 import { installationOf } from '../meta.ts'
 import { listDailies } from './dailyList.ts'
 import { writeAtomically } from './disk.ts'
@@ -45,13 +46,8 @@ export function isOwn({ installation, committees }: DatabaseOrigin, own: Databas
   return committees.length > 0 && committees.every((id) => own.committees.includes(id))
 }
 
-function markOf(folder: string): string | null {
-  try {
-    return Mark.parse(JSON.parse(readFileSync(join(folder, MARK_FILE), 'utf8'))).installation
-  } catch {
-    return null
-  }
-}
+const markOf = (folder: string): string | null =>
+  readJsonFile(Mark, join(folder, MARK_FILE))?.installation ?? null
 
 export async function markFolder(folder: string, { installation }: DatabaseOrigin): Promise<void> {
   if (markOf(folder) === installation) return

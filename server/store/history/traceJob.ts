@@ -1,5 +1,6 @@
 /** Worker jobs that find who made a change. */
 import * as Y from 'yjs'
+import { countLeading } from '#shared/plan/lib/countLeading.ts'
 import type { TracedChange } from '#shared/wire/history.ts'
 import { type Chunk, playChunks } from './blockLog.ts'
 import { loggedBlockIn, type BlockState } from './blockStates.ts'
@@ -55,12 +56,5 @@ export function countSeen({
   } catch {
     return null
   }
-  let [low, high] = [0, updates.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    const update = updates[middle]
-    if (update !== undefined && Y.snapshotContainsUpdate(snapshot, update)) low = middle + 1
-    else high = middle
-  }
-  return low
+  return countLeading(updates, (update) => Y.snapshotContainsUpdate(snapshot, update))
 }

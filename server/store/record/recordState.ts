@@ -1,4 +1,5 @@
 import type { PlanId } from '#shared/plan/ids.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { knownEvents, type RawEvent, type StampedPlanEvent } from '#shared/record/events.ts'
 import { INITIAL_STATE, reduce, replay } from '#shared/record/reduce.ts'
 import { remainderIn } from '#shared/record/remainders.ts'
@@ -16,13 +17,7 @@ const EVENT_BYTES = 512
 
 type Cached = { seq: number; hash: string; state: PlanState; bytes: number }
 
-const caches = new WeakMap<Store, LruCache<PlanId, Cached>>()
-
-function cacheOf(store: Store): LruCache<PlanId, Cached> {
-  const cache = caches.get(store) ?? new LruCache<PlanId, Cached>(MAX_CACHED_BYTES)
-  caches.set(store, cache)
-  return cache
-}
+const cacheOf = memoizeWeak<Store, LruCache<PlanId, Cached>>(() => new LruCache(MAX_CACHED_BYTES))
 
 const memoryOf = (events: readonly RawEvent[]): number =>
   events.reduce((sum, { body }) => sum + EVENT_BYTES + CHAR_BYTES * JSON.stringify(body).length, 0)

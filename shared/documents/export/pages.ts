@@ -41,7 +41,7 @@ export function columnShares(
 const pageOf = (block: RenderedBlock): Orientation | undefined =>
   mayStartPage(block) ? block.page : undefined
 
-const isBlank = (block: RenderedBlock): boolean =>
+export const isBlankParagraph = (block: RenderedBlock): boolean =>
   block.type === 'paragraph' && blockText(block).trim() === ''
 
 /** An attachment starts a page even without a break. There is always at least one section. */
@@ -57,7 +57,7 @@ export function pageSectionsOf(
     const page = pageOf(block) ?? (part === 'label' ? section.orientation : undefined)
     if (page !== undefined) {
       // Empty lines before a break could fill a page of their own.
-      section.blocks.length = section.blocks.findLastIndex((one) => !isBlank(one)) + 1
+      section.blocks.length = section.blocks.findLastIndex((one) => !isBlankParagraph(one)) + 1
       if (section.blocks.length === 0) section.orientation = page
       else sections.push((section = { orientation: page, blocks: [] }))
     }

@@ -10,27 +10,18 @@ import { spliced } from '#shared/text/merge/arrays.ts'
 import { type Node, sameList } from '#shared/text/merge/node.ts'
 import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { wordingEditsBetween } from '#shared/text/suggestion.ts'
+import { untilEdited } from '#shared/text/untilEdited.ts'
 import { compareFields, type FieldComparison, entryName, type FieldChange } from './compareFields.ts'
 
 type Today = { blocks: readonly Block[]; read: (blocks: readonly Block[]) => Plan }
 
-const cache = new WeakMap<Y.Doc, Today>()
-
 /** All suggestions and conflicts share one incremental reader, until the text changes. */
-function todayOf(doc: Y.Doc): Today {
-  const known = cache.get(doc)
-  if (known !== undefined) return known
+const todayOf = untilEdited((doc): Today => {
   const { front, blocks } = blocksOfDoc(doc)
   const reader = makeReader()
   const { plan } = reader(front, blocks)
-  const today: Today = {
-    blocks,
-    read: (version) => (sameList(version, blocks) ? plan : reader(front, version).plan),
-  }
-  cache.set(doc, today)
-  doc.once('update', () => cache.delete(doc))
-  return today
-}
+  return { blocks, read: (version) => (sameList(version, blocks) ? plan : reader(front, version).plan) }
+})
 
 /** The block with another text. Its marks move with their words. */
 function reworded(block: Block, text: string): Block {

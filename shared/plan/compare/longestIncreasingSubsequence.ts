@@ -1,3 +1,5 @@
+import { countLeading } from '../lib/countLeading.ts'
+
 /**
  * The indexes of a longest strictly increasing subsequence, in O(n log n). In a reordered list these are the items
  * that did not move.
@@ -7,13 +9,7 @@ export function longestIncreasingSubsequence(values: readonly number[]): Set<num
   const ends: number[] = []
   const previous: number[] = []
   for (const [index, value] of values.entries()) {
-    let low = 0
-    let high = ends.length
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if ((values[ends[middle] ?? 0] ?? 0) < value) low = middle + 1
-      else high = middle
-    }
+    const low = countLeading(ends, (end) => (values[end] ?? 0) < value)
     previous.push(low === 0 ? -1 : (ends[low - 1] ?? -1))
     ends[low] = index
   }

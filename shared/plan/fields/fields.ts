@@ -4,6 +4,7 @@
  */
 import { allMatches } from '../lib/matches.ts'
 import { memoizeRecent } from '../lib/memoize.ts'
+import { splitRuns } from '../lib/splitRuns.ts'
 
 /** In the order in which a tail lists them. */
 export const FIELD_NAMES = ['target', 'due', 'frequency', 'status', 'owners', 'budget'] as const
@@ -188,15 +189,8 @@ export function deletion(text: string, from: number, to: number): FieldTextEdit 
 }
 
 /** Splits fields into runs that have only punctuation between them. */
-export function fieldRuns<T extends Pair>(text: string, fields: readonly T[]): T[][] {
-  const runs: T[][] = []
-  for (const field of fields) {
-    const last = runs.at(-1)?.at(-1)
-    if (last === undefined || /[\p{L}\p{N}（()）]/u.test(text.slice(last.to, field.start))) runs.push([])
-    runs.at(-1)?.push(field)
-  }
-  return runs
-}
+export const fieldRuns = <T extends Pair>(text: string, fields: readonly T[]): T[][] =>
+  splitRuns(fields, (field, last) => !/[\p{L}\p{N}（()）]/u.test(text.slice(last.to, field.start)))
 
 /** The deletions that leave a text without these fields, in order. */
 export const fieldDeletions = (text: string, fields: readonly LabelledField[]): FieldTextEdit[] =>

@@ -28,3 +28,16 @@ export function memoizeWeak<K extends object, T>(work: (of: K) => T): (of: K) =>
     return now
   }
 }
+
+/** Keeps one value for each owner, and creates it again when an input is not the one that it was made from. */
+export function cacheByInputs<T>(): (owner: object, inputs: readonly unknown[], create: () => T) => T {
+  const known = new WeakMap<object, { inputs: readonly unknown[]; value: T }>()
+  return (owner, inputs, create) => {
+    const before = known.get(owner)
+    if (before?.inputs.length === inputs.length && inputs.every((one, at) => one === before.inputs[at]))
+      return before.value
+    const value = create()
+    known.set(owner, { inputs, value })
+    return value
+  }
+}

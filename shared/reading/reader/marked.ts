@@ -13,6 +13,7 @@ import { monthPhrases } from './phrases/dates.ts'
 import { deadlineOf } from './phrases/deadlines.ts'
 import { bareFigures, figuresIn } from './values/figures.ts'
 import { isDoubtful } from './fields/doubts.ts'
+import { overlap } from './fields/spans.ts'
 import { moneyIn } from './values/proseSums.ts'
 import { peopleIn } from './phrases/people.ts'
 import { toSimplified } from './text/toSimplified.ts'
@@ -140,7 +141,6 @@ export const withMarked = <T extends Quoted>(found: T[], spans: readonly Span[],
       ].toSorted((a, b) => a.start - b.start)
 
 const spanOf = ({ start, quote }: Quoted): Span => ({ start, end: start + quote.length })
-const touches = (a: Span, b: Span): boolean => a.start < b.end && b.start < a.end
 
 /** What stands around a date: "by the end of", 年…前. */
 const AROUND_DATE = /\b(?:by|in|on|at|before|the|end|of)\b|[\d今本年月份底前内在于到]/giu
@@ -168,7 +168,7 @@ export function entriesReplacedBy<T extends Quoted>(
     const covered = others.filter((one) => {
       const own = spanOf(one)
       return (
-        touches(own, span) &&
+        overlap(own, span) &&
         !saysMore(text.slice(own.start, span.start)) &&
         !saysMore(text.slice(span.end, own.end))
       )
@@ -182,10 +182,10 @@ export function entriesReplacedBy<T extends Quoted>(
 /** The first goal in the words of a replaced item takes its budget, and each its owners and time, unless it has its own. */
 export const withValuesOf = (items: readonly MonthlyItem[], goals: readonly Goal[]): Goal[] =>
   goals.map((goal) => {
-    const item = items.find((one) => touches(spanOf(one), spanOf(goal)))
+    const item = items.find((one) => overlap(spanOf(one), spanOf(goal)))
     if (item === undefined) return goal
     const month = item.months.at(-1)
-    const isFirst = goal === goals.find((one) => touches(spanOf(one), spanOf(item)))
+    const isFirst = goal === goals.find((one) => overlap(spanOf(one), spanOf(item)))
     // A sum that is the goal's target is no budget.
     const amount = isFirst && goals.every(({ value }) => value !== item.amount?.value) ? item.amount : null
     return {

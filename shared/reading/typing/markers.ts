@@ -1,5 +1,6 @@
 /** Decides which lines keep the number or dash that Enter supplied. */
 import { isFieldLine } from '#shared/plan/fields/fields.ts'
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { listKey, listMarker, nextMarker, paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { NewBlock } from '../reader/entries.ts'
@@ -52,11 +53,10 @@ const hasBodyText = (section: readonly ReadTypedPart[]): boolean =>
  * lines without a number of their own are text below the entries. Returns the parts of such sections.
  */
 function amongBodyText(parts: readonly ReadTypedPart[]): Set<ReadTypedPart> {
-  const sections: ReadTypedPart[][] = [[]]
-  for (const part of parts) {
-    sections.at(-1)?.push(part)
-    if (part.read.some(({ kind, monthHeading }) => kind === 'heading' || monthHeading)) sections.push([])
-  }
+  const sections = splitRuns(
+    parts,
+    (_, last) => !last.read.some(({ kind, monthHeading }) => kind === 'heading' || monthHeading),
+  )
   return new Set(sections.filter(hasBodyText).flat())
 }
 

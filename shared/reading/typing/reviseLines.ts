@@ -1,6 +1,7 @@
 /** Makes newly typed lines the blocks that an import would make of them (RULES T11). */
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { keepNumbers } from '#shared/plan/numbering/keepNumbers.ts'
 import { type BlockLabel, printNumber, sameRun, typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
@@ -58,13 +59,8 @@ function separateMonths(parts: readonly ReadTypedPart[]): void {
 }
 
 /** Parts that share a block change together. */
-function groupsOf(parts: readonly ReadTypedPart[]): ReadTypedPart[][] {
-  const groups: ReadTypedPart[][] = []
-  for (const [index, part] of parts.entries())
-    if (index > 0 && parts[index - 1]?.read.at(-1) === part.read[0]) groups.at(-1)?.push(part)
-    else groups.push([part])
-  return groups
-}
+const groupsOf = (parts: readonly ReadTypedPart[]): ReadTypedPart[][] =>
+  splitRuns(parts, (part, last) => last.read.at(-1) === part.read[0])
 
 /** Only new lines change, and the line that she is typing never joins the one above. */
 const mayChange = ({ line, words, marker, read }: ReadTypedPart): boolean =>

@@ -4,8 +4,9 @@
  * starts, and `listRestart` separates two adjacent lists.
  */
 import { z } from 'zod'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { NODE_DEPTH, NODES } from '../schema.ts'
-import { type Attrs, createNode, type Node, parseUntrustedJson, sameValue } from './node.ts'
+import { type Attrs, createNode, type Node, sameValue } from './node.ts'
 
 const LISTS = [NODES.bulletList, NODES.orderedList] as const
 const Path = z

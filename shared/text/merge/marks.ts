@@ -1,5 +1,6 @@
 import { z } from 'zod'
-import { type Attrs, changedKeys, HARD_BREAK, parseUntrustedJson, sameValue } from './node.ts'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
+import { type Attrs, changedKeys, HARD_BREAK, sameValue } from './node.ts'
 
 const Marks = z.record(z.string(), z.unknown())
 

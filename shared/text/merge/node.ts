@@ -133,13 +133,3 @@ export function addTo<K, V>(groups: Map<K, V[]>, key: K, value: V): void {
   if (group === undefined) groups.set(key, [value])
   else group.push(value)
 }
-
-/** Parses JSON that another client may have written; null if it is malformed. */
-export function parseUntrustedJson<T>(schema: z.ZodType<T>, json: unknown): T | null {
-  if (typeof json !== 'string' || json === '') return null
-  try {
-    return schema.parse(JSON.parse(json))
-  } catch {
-    return null
-  }
-}

@@ -3,6 +3,7 @@
  * steps changed. A diff could keep an equal word of a deleted task, and comments and colleagues' typing would follow it.
  */
 import * as Y from 'yjs'
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { decodeMarks } from '#shared/text/merge/marks.ts'
 import { changedKeys, HARD_BREAK } from '#shared/text/merge/node.ts'
 import { readRuns } from '#shared/text/merge/tree.ts'
@@ -36,21 +37,10 @@ export function readCharacters(paragraph: Y.XmlFragment): Character[] {
   })
 }
 
-/** Cuts a list between the neighbours that do not belong together. */
-function runsOf<T>(list: readonly T[], isTogether: (left: T, right: T) => boolean): [T, ...T[]][] {
-  const runs: [T, ...T[]][] = []
-  for (const one of list) {
-    const run = runs.at(-1)
-    if (run && isTogether(run.at(-1) ?? one, one)) run.push(one)
-    else runs.push([one])
-  }
-  return runs
-}
-
 function writeText(text: Y.XmlText, characters: readonly Character[]): void {
   const originOf = ({ origin }: Character): Character['origin'] =>
     origin?.stored === text ? origin : undefined
-  const runs = runsOf(characters, (left, right) => {
+  const runs = splitRuns(characters, (right, left) => {
     const [a, b] = [originOf(left), originOf(right)]
     return left.marks === right.marks && (a && b ? a.offset + 1 === b.offset && a.marks === b.marks : a === b)
   })
@@ -84,7 +74,7 @@ const lengthOf = (text: Y.XmlText): number => (text.doc === null ? 0 : text.leng
 export function writeCharacters(paragraph: Y.XmlFragment, characters: readonly Character[]): Stored[] {
   const old = paragraph.doc === null ? [] : paragraph.toArray()
   const free = new Set<unknown>(old)
-  const parts = runsOf(characters, (left, right) => left.marks !== HARD_BREAK && right.marks !== HARD_BREAK)
+  const parts = splitRuns(characters, (next, last) => next.marks !== HARD_BREAK && last.marks !== HARD_BREAK)
   // A value that is replaced or cleared keeps its text, or the edit would count as one of the structure.
   const [only] = old.length === 1 && parts.length <= 1 ? old : []
   if (only instanceof Y.XmlText && parts[0]?.[0].marks !== HARD_BREAK) {

@@ -1,6 +1,7 @@
 /** Turns a merge's trees into the reader's blocks. Equal blocks become one object, because the reader caches by identity. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { isEqualByValue } from '#shared/reading/reader/entries.ts'
 import { blocksOfNodes, isNamed, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'
 import { pushAll } from '#shared/text/merge/arrays.ts'
@@ -19,15 +20,8 @@ function textNodeOf({ type, attrs, runs, children }: Node): TextNode {
 }
 
 /** Splits the body into parts. Adjacent list items form one part, and any other node is a part by itself. */
-function partsOf(body: Body): [Node, ...Node[]][] {
-  const parts: [Node, ...Node[]][] = []
-  for (const node of body) {
-    const last = parts.at(-1)
-    if (last && 'list' in node.attrs && 'list' in last[0].attrs) last.push(node)
-    else parts.push([node])
-  }
-  return parts
-}
+const partsOf = (body: Body): [Node, ...Node[]][] =>
+  splitRuns(body, (node, last) => 'list' in node.attrs && 'list' in last.attrs)
 
 /** Compares two blocks field by field, which is faster than serializing them. */
 function isSameBlock(a: Block, b: Block): boolean {

@@ -4,6 +4,7 @@ import type { PlanId } from '#shared/plan/ids.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
 import { amendmentWords } from '../messages/amendment.ts'
 import { useMessages } from '../../../i18n/messages.ts'
+import { watchDoc } from '../../../lib/watchDoc.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { FormDialog } from '../../../ui/Dialog.tsx'
 import { PageLink } from '../../../ui/PageLink.tsx'
@@ -15,18 +16,7 @@ type Props = { original: PlanId; doc: Y.Doc }
 
 function LiveRedline({ original, doc }: Props) {
   const [amended, setAmended] = useState(() => renderPlan(doc))
-  useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined
-    const schedule = (): void => {
-      clearTimeout(timer)
-      timer = setTimeout(() => setAmended(renderPlan(doc)), DEBOUNCE_MS)
-    }
-    doc.on('update', schedule)
-    return () => {
-      clearTimeout(timer)
-      doc.off('update', schedule)
-    }
-  }, [doc])
+  useEffect(() => watchDoc(doc, DEBOUNCE_MS, () => setAmended(renderPlan(doc)), 'debounce'), [doc])
   return <AmendmentRedline original={original} amended={amended} />
 }
 

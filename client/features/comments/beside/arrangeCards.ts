@@ -5,6 +5,7 @@
  * 2. Where that would push a card more than `MAX_DRIFT` away, those that do not fit are folded behind a button.
  * 3. The chosen card is level, and pushes the others up and down.
  */
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 
 export const GAP = 8
 /** The height of the button for folded cards. */
@@ -45,15 +46,11 @@ function isCrowded(cards: readonly CardSize[], start: number, floor: number): bo
 }
 
 /** A stretch keeps its first card, so that a new line above it or a scroll does not fold other cards. */
-function stretchesOf(cards: readonly CardSize[], starts: ReadonlySet<string>): CardSize[][] {
-  const stretches: CardSize[][] = []
-  for (const card of cards) {
-    const distance = card.level - (stretches.at(-1)?.[0]?.level ?? -Infinity)
-    if (distance >= STRETCH || (distance > 0 && starts.has(card.id))) stretches.push([card])
-    else stretches.at(-1)?.push(card)
-  }
-  return stretches
-}
+const stretchesOf = (cards: readonly CardSize[], starts: ReadonlySet<string>): CardSize[][] =>
+  splitRuns(
+    cards,
+    ({ id, level }, _, first) => level - first.level < STRETCH && (level <= first.level || !starts.has(id)),
+  )
 
 function fold(cards: readonly CardSize[], starts: ReadonlySet<string>): CardPosition[] {
   const shown: CardPosition[] = []

@@ -1,6 +1,7 @@
 /** Cells in the formats that Excel and WPS put on the clipboard and take from it. */
 import { z } from 'zod'
 import { asSheetText, withoutTextMark } from '#shared/documents/export/formulas.ts'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { rowAt, TAB } from '#shared/reading/inputs/formats/lineCells.ts'
 import { isHidden, visibleText } from '#shared/reading/inputs/html/visible.ts'
 import { type SpannedCell, walkHtml } from '#shared/reading/inputs/html/walk.ts'
@@ -45,13 +46,8 @@ export function writeClipboard(data: DataTransfer, rows: readonly (readonly Copi
   data.setData(OWN_TYPE, JSON.stringify(rows.map((row) => row.map(({ words }) => words))))
 }
 
-function ownSheet(json: string): ClipboardSheet | null {
-  try {
-    return OwnCells.parse(JSON.parse(json)).map((row) => row.map(visibleText))
-  } catch {
-    return null
-  }
-}
+const ownSheet = (json: string): ClipboardSheet | null =>
+  parseUntrustedJson(OwnCells, json)?.map((row) => row.map(visibleText)) ?? null
 
 /** Excel also spans text across the empty cells that it overflows, so the further columns of a cell are empty. */
 function withoutSpans(rows: readonly SpannedCell[][]): ClipboardSheet {

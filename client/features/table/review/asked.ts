@@ -1,5 +1,5 @@
 /** The open questions as the table shows them: each in the row that has its words, or in the list of sums. */
-import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { cacheByInputs, memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { QuestionAnswer, Question } from '#shared/questions/question.ts'
 import { answersTo, openQuestions } from '#shared/questions/questions.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
@@ -19,16 +19,13 @@ export const askedIn = memoizeWeak((typed: TypedPlanState): Asked[] =>
   })),
 )
 
-const known = new WeakMap<object, { signature: string; questions: Asked[] }>()
+const cached = cacheByInputs<Asked[]>()
 
 /** Questions that an edit left alone stay the same objects, so that their row is not drawn again. */
 function reused(entry: object | undefined, questions: Asked[]): Asked[] {
   if (entry === undefined) return questions
   const signature = JSON.stringify(questions, (name, value: unknown) => (name === 'entry' ? null : value))
-  const before = known.get(entry)
-  if (before?.signature === signature) return before.questions
-  known.set(entry, { signature, questions })
-  return questions
+  return cached(entry, [signature], () => questions)
 }
 
 /** The open questions of each row. */

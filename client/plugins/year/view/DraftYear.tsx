@@ -18,6 +18,7 @@ import { dotted } from '../progress/useWords.ts'
 import type { Journal } from '../../../sync/record/journal.ts'
 import type { PlanSession } from '../../../sync/planSession.ts'
 import { navigate } from '../../../lib/router.ts'
+import { watchDoc } from '../../../lib/watchDoc.ts'
 import { useServerData } from '../../../ui/useServerData.ts'
 import { useMe } from '../../../ui/useMe.ts'
 import { YearView } from './YearView.tsx'
@@ -28,20 +29,10 @@ const THROTTLE_MS = 1000
 function useSnapshot(doc: Y.Doc): FrozenPlan {
   const [snapshot, setSnapshot] = useState(() => frozenPlanOf(doc))
   useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined
-    const schedule = (): void => {
-      timer ??= setTimeout(() => {
-        timer = undefined
-        setSnapshot(frozenPlanOf(doc))
-      }, THROTTLE_MS)
-    }
-    doc.on('update', schedule)
+    const read = (): void => setSnapshot(frozenPlanOf(doc))
     // An update may have arrived between the render and this effect.
-    schedule()
-    return () => {
-      doc.off('update', schedule)
-      clearTimeout(timer)
-    }
+    read()
+    return watchDoc(doc, THROTTLE_MS, read)
   }, [doc])
   return snapshot
 }

@@ -1,7 +1,8 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { z } from 'zod'
 import { Mutex } from '../../../lib/mutex.ts'
+import { readJsonFile } from '../../../lib/readJsonFile.ts'
 import { writeAtomically } from '../../../store/backup/disk.ts'
 
 /** Loose, so that a later version's settings survive. A damaged value falls back to the safe one. */
@@ -14,13 +15,7 @@ const Values = z.looseObject({
 })
 type Values = z.infer<typeof Values>
 
-function read(file: string): Values {
-  try {
-    return Values.parse(JSON.parse(readFileSync(file, 'utf8')))
-  } catch {
-    return Values.parse({})
-  }
-}
+const read = (file: string): Values => readJsonFile(Values, file) ?? Values.parse({})
 
 /** What was chosen on the settings page. It describes this computer, so it is in no backup or archive. */
 export class StoredSettings {

@@ -1,5 +1,6 @@
 /** Finds the struck and hidden runs of a .doc, which word-extractor reads as text. Structures are named as in [MS-DOC]. */
 import WordOleExtractor from 'word-extractor/lib/word-ole-extractor.js'
+import { dataViewOf } from '#shared/plan/files/bytes.ts'
 import type { OmissionKind, Omissions } from '../omissions.ts'
 
 /** sprmCFRMarkDel, sprmCFStrike, sprmCFDStrike and sprmCFVanish. */
@@ -14,8 +15,6 @@ const OPERAND_BYTES = [1, 1, 2, 4, 2, 2, null, 3]
 const PAGE_BYTES = 512
 /** Where the file header has the offset and length of PlcBteChpx, the index of the formatting pages. */
 const PAGE_INDEX = 0xfa
-
-const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
 
 /** Why the properties (Chpx) at an offset leave their run out, if they do. */
 function omittedAs(file: DataView, start: number): OmissionKind | undefined {
@@ -56,7 +55,7 @@ export class DocExtractor extends WordOleExtractor {
   }
 
   override writeCharacterProperties(file: Uint8Array, table: Uint8Array): void {
-    for (const [kind, from, to] of omittedRuns(viewOf(file), viewOf(table)))
+    for (const [kind, from, to] of omittedRuns(dataViewOf(file), dataViewOf(table)))
       for (const piece of this._pieces) {
         const { text, startFilePos, bpc } = piece
         const [start, end] = [Math.max(0, from - startFilePos) / bpc, (to - startFilePos) / bpc]

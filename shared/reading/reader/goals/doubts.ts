@@ -1,3 +1,4 @@
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Goal } from '#shared/plan/plan.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 
@@ -37,17 +38,11 @@ function lostDashDoubt({ comparator, value, valueMax, unit, quote }: Goal): Doub
   return numbers.includes(written) ? { reason: 'lost-dash', readings: [written, `${from}-${to}`] } : null
 }
 
-const cache = new WeakMap<Goal, Goal>()
-
 /** Cached, so that an unchanged goal stays the same object. */
-function withLostDashDoubt(goal: Goal): Goal {
-  const cached = cache.get(goal)
-  if (cached !== undefined) return cached
+const withLostDashDoubt = memoizeWeak((goal: Goal): Goal => {
   const doubt = lostDashDoubt(goal)
-  const result = doubt === null ? goal : { ...goal, doubt }
-  cache.set(goal, result)
-  return result
-}
+  return doubt === null ? goal : { ...goal, doubt }
+})
 
 /** For a text that lost a dash elsewhere: flags each uncorrected figure that may have lost one too. */
 export const doubtLostDashes = (goals: readonly Goal[]): Goal[] =>

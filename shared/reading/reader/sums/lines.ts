@@ -1,6 +1,6 @@
 /** The lines and table rows that have sums, each with what its place in the plan says about them. */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { cacheByInputs, memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Plan, Section, SectionKind } from '#shared/plan/plan.ts'
 import { statedUnit } from '../tables/cells.ts'
 import { markerLength } from '../items/proseTask.ts'
@@ -85,8 +85,7 @@ function tableAt(blocks: readonly Block[], from: number): Block[][] {
   return rows
 }
 
-type CachedTable = { cells: readonly Block[]; key: string; sums: FoundSum[][] }
-const tables = new WeakMap<Block, CachedTable>()
+const cached = cacheByInputs<FoundSum[][]>()
 const cellsOfBlock = memoizeWeak(sumCellsOf)
 
 function cachedTableSums(
@@ -94,15 +93,12 @@ function cachedTableSums(
   first: Block,
   setting: Parameters<typeof tableSums>[1],
 ): FoundSum[][] {
-  const [cells, key, known] = [rows.flat(), JSON.stringify(setting), tables.get(first)]
-  const isSame = known?.key === key && known.cells.length === cells.length
-  if (isSame && cells.every((cell, at) => cell === known.cells[at])) return known.sums
-  const sums = tableSums(
-    rows.map((row): SumRow => row.flatMap((block) => cellsOfBlock(block))),
-    setting,
+  return cached(first, [JSON.stringify(setting), ...rows.flat()], () =>
+    tableSums(
+      rows.map((row): SumRow => row.flatMap((block) => cellsOfBlock(block))),
+      setting,
+    ),
   )
-  tables.set(first, { cells, key, sums })
-  return sums
 }
 
 /** 单位：万元, or 支出预算（万元）. */

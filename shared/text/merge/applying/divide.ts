@@ -1,4 +1,5 @@
 /** Divides the difference between two texts into changes that can be applied alone, and in any order. */
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { copyValues } from '../attributes.ts'
 import {
   changesMonth,
@@ -20,19 +21,13 @@ type Test = (node: Node) => boolean
 type Link = (previous: Node, node: Node) => boolean
 
 /** Groups neighbours. A section is a run of its own, and so is a month outside one. */
-function runsOf(nodes: Body, follows: Link): Node[][] {
-  const runs: Node[][] = []
-  for (const node of nodes) {
-    const run = runs.at(-1) ?? []
-    const [first = node, last] = [run[0], run.at(-1)]
+const runsOf = (nodes: Body, follows: Link): Node[][] =>
+  splitRuns(nodes, (node, last, first) => {
     const belongs = isHeading(first)
       ? outlineLevel(node) > outlineLevel(first)
       : !isHeading(node) && monthsAttribute(node) === monthsAttribute(first)
-    if (last && belongs && follows(last, node)) run.push(node)
-    else runs.push([node])
-  }
-  return runs
-}
+    return belongs && follows(last, node)
+  })
 
 /** Whether two blocks are neighbours among those that `counts` passes. */
 const adjoins =

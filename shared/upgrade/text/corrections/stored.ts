@@ -1,5 +1,6 @@
 /** The JSON in the attributes. `was` is what the text said when it was corrected. */
 import { z } from 'zod'
+import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { Amount, Comparator, Deadline, Every, Month, Part } from '#shared/plan/plan.ts'
 import { FIELD_ATTRIBUTES, FIGURE_ATTRIBUTES } from './attributes.ts'
 
@@ -57,14 +58,7 @@ export type StoredField = {
 export type StoredFigure = { attribute: string; figure: CorrectedFigure }
 
 /** What cannot be read corrects nothing. */
-export function parse(json: unknown): Stored {
-  if (typeof json !== 'string') return {}
-  try {
-    return Stored.safeParse(JSON.parse(json)).data ?? {}
-  } catch {
-    return {}
-  }
-}
+export const parse = (json: unknown): Stored => parseUntrustedJson(Stored, json) ?? {}
 
 export const storedFields = (attributes: StoredAttributes): StoredField[] =>
   Object.entries(FIELD_ATTRIBUTES).flatMap(([attribute, key]) => {
