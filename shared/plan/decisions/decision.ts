@@ -29,6 +29,8 @@ const SeenPart = z.object({
   /** Hashes, by which it is recognised when either its title or its values have changed. */
   title: Hash,
   values: Hash,
+  /** A row's title without the values that it holds, such as a goal's figure, with which both hashes change. */
+  stem: Hash.optional(),
   /** What a sum looked like, such as `income`, or the kind that a row was marked as. */
   shape: z.string(),
   /** For a total that she entered, the rate and the count that it comes from. Otherwise ''. */

@@ -46,6 +46,11 @@ export function sumParts(
   return Map.groupBy(parts, ({ sum }) => sum.block)
 }
 
+function stemOf(title: string, { words = {} }: Reading): Pick<SeenPart, 'stem'> {
+  const stem = Object.values(words).reduce<string>((rest, value = '') => rest.replace(value, ''), title)
+  return stem === title || stem === '' ? {} : { stem: shortHashOf(withoutYears(stem)) }
+}
+
 /** A twin has no row, so it is left out. */
 export const rowParts = ({
   goals,
@@ -56,7 +61,8 @@ export const rowParts = ({
     const title = entry.title ?? entry.quote
     // A row without values must not be recognised by them.
     const values = `${kindOf(entry)} ${JSON.stringify(entry.words) ?? title}`
-    return { ...hashed(partRefOf(entry), title, values, isMarked(entry) ? kindOf(entry) : ''), entry }
+    const shape = isMarked(entry) ? kindOf(entry) : ''
+    return { ...hashed(partRefOf(entry), title, values, shape), ...stemOf(title, entry), entry }
   })
 
 export const decisionOf = (part: LinePart, decisions: Decisions): Seen['decision'] => {
@@ -86,10 +92,16 @@ export function followParts<T extends LinePart>(
   parts: readonly T[],
 ): FollowedParts<T> {
   const names = new Map(parts.map(({ title, name }) => [title, name]))
+  const known = new Set(seen.map(idOf))
+  const changed = parts.filter((part) => !known.has(idOf(part)))
+  const nameOf = ({ title, stem }: Seen): string => {
+    const alike = changed.filter((part) => stem !== undefined && part.stem === stem)
+    return names.get(title) ?? (alike.length === 1 ? alike[0]?.name : undefined) ?? ''
+  }
   // A merge may have joined two records of the line.
   const before = Array.from(Map.groupBy(seen, idOf).values()).flatMap((same) => {
     const one = same.find(isDecided) ?? same[0]
-    return one ? { one, cells: { title: names.get(one.title) ?? '', budget: one.values } } : []
+    return one ? { one, cells: { title: nameOf(one), budget: one.values } } : []
   })
   const after = Array.from(Map.groupBy(parts, idOf).values(), (same) => ({
     same,
@@ -97,8 +109,6 @@ export function followParts<T extends LinePart>(
   }))
   const isAlone = before.length === 1 && after.length === 1
   const seenAs = new Map<T, Seen>()
-  const known = new Set(seen.map(idOf))
-  const changed = parts.filter((part) => !known.has(idOf(part)))
   for (const [{ same, cells }, { old, by }] of matchRowsWithEvidence(before, after)) {
     // A title such as 本项经费 proves nothing, if its figure now has another title.
     const { values } = old.one

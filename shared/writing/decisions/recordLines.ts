@@ -53,6 +53,7 @@ function seenNow(part: LinePart, old: Seen | undefined, { decisions, decides }: 
     part: part.part,
     title: part.title,
     values: part.values,
+    ...(part.stem !== undefined && { stem: part.stem }),
     shape: part.shape,
     basis: basis ?? '',
     decision,
@@ -103,7 +104,7 @@ const recordOf = (block: string, of: PartsOf, all: readonly Seen[]): Decision[] 
     about: 'parts',
     block,
     of,
-    parts: all.map(({ part, title, values, shape, basis }) => ({ part, title, values, shape, basis })),
+    parts: all.map(({ decision: _decision, ...seen }) => seen),
   },
   ...all.flatMap(({ decision }) => (decision ? { ...decision, block } : [])),
 ]

@@ -277,6 +277,20 @@ describe('R19 the answer to a line', () => {
       ),
     ).toEqual(['reworded', undefined])
   })
+
+  test.each([
+    ['发展新会员不少于15人，体检率达到95%。', '体检率达到95%', '新会员', ['95', '98', '15', '20']],
+    ['体检率达到100%，入会率达到100%。', '体检率达到100%', '入会率', ['100', '90', '100', '90']],
+    ['新建三个书屋，发展会员20人。', '新建三个书屋', '会员20', ['三个', '五个']],
+  ])('for one goal of %s holds when the figures are retyped', (line, dropped, other, edits) => {
+    const page = open(line)
+    answerLine(page, dropped, 'plain', true)
+    for (let at = 0; at < edits.length; at += 2) {
+      retype(page, edits[at] ?? '', edits[at + 1] ?? '')
+      const goals = textOf(page).plan.goals.map(({ quote, doubt }) => [quote, doubt?.reason])
+      expect(goals).toEqual([[expect.stringContaining(other), undefined]])
+    }
+  })
 })
 
 describe('R19 the answer to a section', () => {
