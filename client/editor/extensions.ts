@@ -135,7 +135,7 @@ export const extensionsOf = (
   TypedPlanExtension.configure({ front: () => frontOf(session.doc), isWordsOnly }),
   KeepPeriod,
   TidyLists,
-  CutLines,
+  CutLines.configure({ text: isWordsOnly ? `${session.plan} suggested` : session.plan }),
   ListKeys,
   AutoLinks,
   FindExtension,

@@ -84,7 +84,7 @@ export type PlanSession = {
 }
 
 /** What the editor needs of a session. */
-export type EditedText = Pick<PlanSession, 'doc' | 'awareness' | 'files'>
+export type EditedText = Pick<PlanSession, 'plan' | 'doc' | 'awareness' | 'files'>
 
 /** The owner of a local copy. `Me` satisfies this type. */
 export type CopyOwner = { user: { id: UserId }; epoch?: string | undefined }

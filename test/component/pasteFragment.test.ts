@@ -96,7 +96,7 @@ test.each([
   },
 )
 
-test('[T4] a line keeps its id when it is cut and pasted, or dragged as words, and a copy gets another', async () => {
+test('[T4] a line keeps its id when it is cut and pasted after a reload, or dragged to another month, and a copy gets another', async () => {
   const plan = await mount(PLAN)
   const { editor, page } = plan
   const idsOf = (words: string): Promise<unknown[]> =>
@@ -105,6 +105,9 @@ test('[T4] a line keeps its id when it is cut and pasted, or dragged as words, a
   expect(id).toBeTypeOf('string')
   await editor.selectAfter('', '走访老职工。')
   const cut = await editor.copy('ControlOrMeta+x')
+  await plan.ready()
+  await plan.remount()
+  await plan.ready()
   await editor.clickEnd('慰问一线')
   await plan.press('Enter')
   await editor.paste(cut)
@@ -119,7 +122,7 @@ test('[T4] a line keeps its id when it is cut and pasted, or dragged as words, a
   await page.mouse.move(x + 30, y, { steps: 3 })
   await editor.items().nth(1).hover()
   await page.mouse.up()
-  await expect.poll(async () => (await items(plan))[1]).toContain('走访老职工。')
+  await expect.poll(async () => (await items(plan))[1]).toBe('5 走访老职工。')
   expect(await idsOf('走访老职工')).toEqual([id])
 
   await editor.selectAfter('', '走访老职工。')

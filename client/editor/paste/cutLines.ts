@@ -4,8 +4,10 @@
  */
 import { Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
-import { type EditorState, Plugin, type Transaction } from '@tiptap/pm/state'
+import { type EditorState, Plugin, type PluginView, type Transaction } from '@tiptap/pm/state'
 import { ReplaceStep } from '@tiptap/pm/transform'
+import type { EditorView } from '@tiptap/pm/view'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { namesItsText } from '#shared/text/passages.ts'
@@ -14,17 +16,20 @@ import { textMarker } from '../commands/listLines.ts'
 import { inlineText, KEEPS_IDS } from '../commands/replaceText.ts'
 import { CHANGES_IDS, newBlockId } from '../schema/ids.ts'
 import { bindingOf, isLocalEdit } from '../yjs/binding.ts'
+import { type CutLine, readCut, storeCut } from './storedCut.ts'
 
 /** A block. `from` and `to` are those of its words. */
 type Line = { id: unknown; position: number; from: number; to: number; words: string; isCell: boolean }
 
-/** `isVacated` says that its block stayed behind without these words, whatever has been typed there since. */
-type CutLine = Pick<Line, 'id' | 'words' | 'isCell'> & { isVacated: boolean }
-
 type Move = [line: Line, id: unknown]
 
-/** The lines on the clipboard, by their words. Each plan has its own, so a paste into another plan finds none. */
-const cutIn = memoizeWeak((_doc: Y.Doc) => ({ lines: new Map<string, CutLine[]>() }))
+/** The lines on the clipboard. Each plan has its own, so a paste into another plan finds none. */
+const cutIn = memoizeWeak((_doc: Y.Doc): { lines: readonly CutLine[] } => ({ lines: [] }))
+
+/** On a paste's transaction: by the words that it gives a line, those that the line had. */
+const REWORDED = 'reworded'
+const rewordedBy = (tr: Transaction): Map<string, string> =>
+  (tr.getMeta(REWORDED) as Map<string, string> | undefined) ?? new Map()
 
 const cutOf = (state: EditorState): ReturnType<typeof cutIn> | undefined => {
   const doc = bindingOf(state)?.doc
@@ -62,12 +67,16 @@ const linesById = (doc: Node): Map<unknown, Line> =>
   new Map(linesBetween(doc, 0, doc.content.size).map((line) => [line.id, line]))
 
 /** The lines that were selected whole in `before`. */
-function takenLines({ doc, selection: { from, to } }: EditorState, after: Node): Map<string, CutLine[]> {
+function takenLines({ doc, selection: { from, to } }: EditorState, after: Node): CutLine[] {
   const left = linesById(after)
-  const lines = linesBetween(doc, from, to)
+  return linesBetween(doc, from, to)
     .filter((line) => line.id && line.words !== '' && from <= line.from && to >= line.to)
-    .map(({ id, words, isCell }) => ({ id, words, isCell, isVacated: left.has(id) }))
-  return Map.groupBy(lines, ({ words }) => words)
+    .map(({ id, words, isCell }) => ({
+      id: String(id),
+      hash: shortHashOf(words),
+      isCell,
+      isVacated: left.has(id),
+    }))
 }
 
 /** The lines of each text between the first and the last difference. */
@@ -81,22 +90,24 @@ function changedLines(before: Node, after: Node): [Line[], Line[]] {
 }
 
 /** A cell that stays keeps its id, because its row and column are found by it. */
-const hasLeft = (cut: CutLine, holder: Line | undefined): boolean =>
+const hasLeft = (cut: CutLine, words: string, holder: Line | undefined): boolean =>
   holder === undefined ||
-  (!cut.isCell && (holder.words === '' || (cut.isVacated && !holder.words.includes(cut.words))))
+  (!cut.isCell && (holder.words === '' || (cut.isVacated && !holder.words.includes(words))))
 
-/** Each pasted line with the id of the cut line that it is. */
-function cutIds(pasted: readonly Line[], lines: Map<string, CutLine[]>, holders: Map<unknown, Line>): Move[] {
+/** Each pasted line with the id of the cut line that it is. `cutAs` gives the cut lines that had its words. */
+function cutIds(
+  pasted: readonly Line[],
+  cutAs: (line: Line) => CutLine[],
+  holders: Map<unknown, Line>,
+): Move[] {
   const used = new Set<CutLine>()
   return pasted.flatMap((line): Move[] => {
-    const cut = lines
-      .get(line.words)
-      ?.find(
-        (one) =>
-          !used.has(one) &&
-          one.isCell === line.isCell &&
-          (one.id === line.id || hasLeft(one, holders.get(one.id))),
-      )
+    const cut = cutAs(line).find(
+      (one) =>
+        !used.has(one) &&
+        one.isCell === line.isCell &&
+        (one.id === line.id || hasLeft(one, line.words, holders.get(one.id))),
+    )
     if (cut === undefined) return []
     used.add(cut)
     cut.isVacated = false
@@ -143,46 +154,55 @@ function followCut(
   if (cut === undefined || first === undefined) return null
   const event: unknown = first.getMeta('uiEvent')
   if (event === 'cut') cut.lines = takenLines(before, after.doc)
-  if (event === 'cut' || (event === undefined && cut.lines.size === 0)) return null
+  if (event === 'cut' || (event === undefined && cut.lines.length === 0)) return null
   // A drag leaves the clipboard as it is.
   const lines = event === 'drop' ? takenLines(before, after.doc) : cut.lines
+  const [byHash, reworded] = [Map.groupBy(lines, ({ hash }) => hash), rewordedBy(first)]
+  const cutAs = ({ words }: Line): CutLine[] => byHash.get(shortHashOf(reworded.get(words) ?? words)) ?? []
   const [old, changed] = changedLines(before.doc, after.doc)
   // An undo has put the words back, or a paste in the same place.
-  for (const { id, words } of changed)
-    for (const one of lines.get(words) ?? []) if (one.id === id) one.isVacated = false
+  for (const line of changed) for (const one of cutAs(line)) if (one.id === line.id) one.isVacated = false
   // Another id redraws the line, which would end a composition.
   if (!isLocalEdit(first) || first.getMeta('composition') !== undefined) return null
   const inserted = Math.max(...first.steps.map((step) => (step instanceof ReplaceStep ? step.slice.size : 0)))
   const known = new Map(old.map(({ id, words }) => [id, words]))
   const pasted = changed.filter(
-    ({ id, words }) => lines.has(words) && words.length <= inserted && known.get(id) !== words,
+    (line) => line.words.length <= inserted && known.get(line.id) !== line.words && cutAs(line).length > 0,
   )
   if (event === undefined && pasted.length === 0) return null
   const holders = linesById(after.doc)
-  const moves = cutIds(pasted, lines, holders)
+  const moves = cutIds(pasted, cutAs, holders)
   if (event !== undefined) moves.push(...pushedId(old, changed, moves))
   return moves.length === 0 ? null : withIds(after, moves, holders)
 }
 
 /** Says that a paste rewords a line, as when its date follows another month's heading. */
-export function noteReworded(state: EditorState, line: Node, reworded: Node): void {
-  const lines = cutOf(state)?.lines
-  const own = lines?.get(wordsOf(line)) ?? []
-  if (own.length > 0 && !lines?.has(wordsOf(reworded))) lines?.set(wordsOf(reworded), own)
+export function noteReworded(tr: Transaction, line: Node, reworded: Node): void {
+  tr.setMeta(REWORDED, rewordedBy(tr).set(wordsOf(reworded), wordsOf(line)))
 }
 
-export const CutLines = Extension.create({
+/** Shares the cut lines with the device's other pages, later ones included. */
+function shareCut({ dom, state }: EditorView, text: string): PluginView {
+  const cut = cutOf(state) ?? { lines: [] }
+  const listening = new AbortController()
+  const first = { capture: true, signal: listening.signal }
+  let stored = JSON.stringify(cut.lines)
+  const update = (): void => {
+    const now = JSON.stringify(cut.lines)
+    if (now !== stored) storeCut(text, cut.lines)
+    stored = now
+  }
+  dom.addEventListener('copy', () => storeCut(text, (cut.lines = [])), first)
+  dom.addEventListener('paste', () => (cut.lines = readCut(text) ?? cut.lines), first)
+  return { update, destroy: () => listening.abort() }
+}
+
+/** `text` names the plan, or its copy for suggestions. */
+export const CutLines = Extension.create<{ text: string }>({
   name: 'cutLines',
   // Last, so that numbers and month headings are settled as for any other paste.
   priority: 1,
-  addProseMirrorPlugins: () => [
-    new Plugin({
-      appendTransaction: followCut,
-      view: (view) => {
-        const forget = (): void => cutOf(view.state)?.lines.clear()
-        view.dom.addEventListener('copy', forget, true)
-        return { destroy: () => view.dom.removeEventListener('copy', forget, true) }
-      },
-    }),
-  ],
+  addProseMirrorPlugins() {
+    return [new Plugin({ appendTransaction: followCut, view: (view) => shareCut(view, this.options.text) })]
+  },
 })

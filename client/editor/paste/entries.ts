@@ -90,8 +90,7 @@ export function insertLines(
   tr.setSelection(TextSelection.create(tr.doc, end))
 }
 
-export function dispatch(editor: Editor, change: (tr: Transaction) => void): true {
-  const { tr } = editor.state
+export function dispatch(editor: Editor, change: (tr: Transaction) => void, tr = editor.state.tr): true {
   change(tr)
   asOneUndo(editor, () => editor.view.dispatch(tr.scrollIntoView()))
   return true

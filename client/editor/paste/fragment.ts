@@ -1,7 +1,7 @@
 /** Pastes a few words, lines or cells so that they fit the block at the cursor, and leave its text whole. */
 import type { Editor } from '@tiptap/core'
 import { type Attrs, Fragment, type Node, Slice } from '@tiptap/pm/model'
-import { TextSelection } from '@tiptap/pm/state'
+import { TextSelection, type Transaction } from '@tiptap/pm/state'
 import { NODES } from '#shared/text/schema.ts'
 import { itemMonths, withMonths } from '../commands/months.ts'
 import { isItem, isListEntry, isListNode, isParagraph, PLACE, textMarker } from '../commands/listLines.ts'
@@ -48,8 +48,8 @@ function isCutMonth(doc: Node, first: Node, start: Node | undefined): boolean {
 }
 
 /** Lines of one list that were copied in this editor join the list at the cursor. Whole months of several tasks stay months. */
-function pasteOwnLines(editor: Editor, nodes: readonly Node[]): boolean {
-  const { doc, selection } = editor.state
+function pasteOwnLines(editor: Editor, nodes: readonly Node[], tr: Transaction): boolean {
+  const { doc, selection } = tr
   const { parent, depth } = selection.$from
   // A selection of whole lines ends at the start of the next one, or begins at the end of the one before.
   const isLineEnd = (node: Node, index: number): boolean =>
@@ -60,19 +60,19 @@ function pasteOwnLines(editor: Editor, nodes: readonly Node[]): boolean {
   const isWhole = copied.length < nodes.length
   const hasMonths = new Set(copied.filter(isItem).map(({ attrs }) => attrs['months'] as unknown)).size > 1
   if (isItem(parent) && ((isWhole && hasMonths) || (copied.length > 1 && isCutMonth(doc, first, nodes[0]))))
-    return dispatch(editor, (tr) => insertNodes(tr, copied))
+    return dispatch(editor, () => insertNodes(tr, copied), tr)
   const isLine = (node: Node): boolean =>
     isParagraph(node) || (isListEntry(node) && (!isItem(node) || isListEntry(parent)))
   if (hasMonths || !copied.every(isLine)) return false
   const lines = copied.flatMap((node): PastedLine[] => {
     const entry = entryBeside(parent, node)
-    if (entry) noteReworded(editor.state, node, entry)
+    if (entry) noteReworded(tr, node, entry)
     return entry ? [{ content: entry.content, entry }] : pastedLinesOf([node])
   })
   if (isWhole || lines.length > 1)
-    return dispatch(editor, (tr) => insertLines(tr, lines, isWhole || undefined))
-  if (parent.childCount === 0 && lines[0]?.entry) return dispatch(editor, (tr) => insertLines(tr, lines))
-  return pasteLine(editor, lines[0]?.entry ?? first, isListEntry(first))
+    return dispatch(editor, () => insertLines(tr, lines, isWhole || undefined), tr)
+  if (parent.childCount === 0 && lines[0]?.entry) return dispatch(editor, () => insertLines(tr, lines), tr)
+  return pasteLine(editor, lines[0]?.entry ?? first, isListEntry(first), tr)
 }
 
 /** The only line of the pasted nodes, if they have one line and are no table of several cells. */
@@ -83,15 +83,15 @@ function onlyLineOf(nodes: readonly Node[]): Node | undefined {
 }
 
 /** One line is pasted as words, without the list, heading or cell that held it. */
-function pasteLine(editor: Editor, line: Node, isStructured: boolean): boolean {
-  const { $from } = editor.state.selection
+function pasteLine(editor: Editor, line: Node, isStructured: boolean, tr = editor.state.tr): boolean {
+  const { $from } = tr.selection
   // At the start of an entry or list item, the pasted number would be printed beside its own.
   const isLabelled =
     $from.parentOffset === textMarker($from.parent).length &&
     (isListNode($from.parent) || $from.node(-1).type.name === NODES.listItem)
   if (!isStructured && !isLabelled) return false
   const content = isLabelled ? (pastedLinesOf([line])[0]?.content ?? line.content) : line.content
-  return dispatch(editor, (tr) => tr.replaceSelection(new Slice(content, 0, 0)))
+  return dispatch(editor, () => tr.replaceSelection(new Slice(content, 0, 0)), tr)
 }
 
 /** Several lines become entries of the list at the cursor, or else stay whole blocks where merging would harm them. */
@@ -109,12 +109,22 @@ function pasteLines(editor: Editor, nodes: readonly Node[], { isOwn, isStructure
   return isBlocks && dispatch(editor, (tr) => insertNodes(tr, nodes))
 }
 
+/** Lines that are dragged as words to `target` land as if they were pasted there. False leaves it to ProseMirror. */
+export function dropLines(editor: Editor, nodes: readonly Node[], target: number, isMove: boolean): boolean {
+  const { selection, tr } = editor.state
+  if (!(selection instanceof TextSelection) || (target >= selection.from && target <= selection.to))
+    return false
+  if (isMove) tr.deleteSelection()
+  tr.setSelection(TextSelection.near(tr.doc.resolve(tr.mapping.map(target)))).setMeta('uiEvent', 'drop')
+  return !nodes.some(isTable) && pasteOwnLines(editor, nodes, tr)
+}
+
 /** Pastes the nodes, or returns false if ProseMirror's usual paste is right for them. */
 export function pasteFragment(editor: Editor, nodes: readonly Node[], origin: Origin): boolean {
-  const { selection } = editor.state
+  const { selection, tr } = editor.state
   const isInOneBlock = selection instanceof TextSelection && selection.$from.sameParent(selection.$to)
   if (!isInOneBlock || nodes.length === 0) return false
-  if (origin.isOwn && !nodes.some(isTable)) return pasteOwnLines(editor, nodes)
+  if (origin.isOwn && !nodes.some(isTable)) return pasteOwnLines(editor, nodes, tr)
   const line = onlyLineOf(nodes)
   return line ? pasteLine(editor, line, origin.isStructured) : pasteLines(editor, nodes, origin)
 }

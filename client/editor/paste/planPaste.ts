@@ -1,6 +1,7 @@
 import { type Editor, Extension } from '@tiptap/core'
 import { Plugin, type Transaction } from '@tiptap/pm/state'
 import { isBlankPlan } from '../commands/blank.ts'
+import { dropLines } from './fragment.ts'
 import { insertBlocks } from './insertBlocks.ts'
 import { clipboardContent } from './ordinaryPaste.ts'
 import { readPasted } from './readPasted.ts'
@@ -36,6 +37,12 @@ export const PlanPaste = Extension.create<{ onRead: OnRead }>({
               isPlain = event.shiftKey && (event.ctrlKey || event.metaKey)
               return false
             },
+          },
+          handleDrop: (view, { clientX, clientY }, { content }, isMove) => {
+            const target = view.dragging && view.posAtCoords({ left: clientX, top: clientY })
+            if (!target || !dropLines(editor, content.content, target.pos, isMove)) return false
+            view.focus()
+            return true
           },
           handlePaste: (view, event, slice) => {
             const pasted = clipboardContent(event)

@@ -137,7 +137,7 @@ function PlanShell({ plan, tab, text, files }: AppLocation & { text: TextSession
               editable={editable && !isHidden}
               controls={isHidden ? undefined : controls}
               showsTable={tab === 'table'}
-              text={{ ...text, files }}
+              text={{ ...text, plan, files }}
               onEditor={setEditor}
             />
           )}
