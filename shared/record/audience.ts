@@ -10,8 +10,8 @@ import { seesAllPlans } from './visibility.ts'
 
 type Sharing = Pick<Report, 'audience' | 'withdrawn'>
 
-/** Whether all who see the plan may open a report's files. A report from before audiences has none, and they may. */
-export const isShared = ({ audience, withdrawn }: Sharing): boolean => audience !== 'writers' && !withdrawn
+/** Whether all who see the plan may open a report's files. */
+export const isShared = ({ audience, withdrawn }: Sharing): boolean => audience === 'everyone' && !withdrawn
 
 export const mayReadFiles = (role: Role, report: Sharing): boolean => seesAllPlans(role) || isShared(report)
 
@@ -19,7 +19,8 @@ export const mayReadFiles = (role: Role, report: Sharing): boolean => seesAllPla
 export function withFilesFor(progress: ProgressState, role: Role): ProgressState {
   if (seesAllPlans(role)) return progress
   const [reports, sheet] = [new Map(progress.reports), new Map(progress.sheet)]
-  for (const [id, report] of reports) if (!isShared(report)) reports.set(id, { ...report, files: [] })
+  for (const [id, report] of reports)
+    if (report.files && !isShared(report)) reports.set(id, { ...report, files: [] })
   for (const [key, row] of sheet) sheet.set(key, { ...row, files: [] })
   return { ...progress, reports, sheet }
 }

@@ -7,7 +7,7 @@ import { ThreadOutcome } from './threadOutcomes.ts'
 export const Erase = z.object({
   kind: z.literal('erase'),
   event: EventId,
-  /** Set by the server: the erased event's kind. Older erasures lack it. */
+  /** Set by the server: the erased event's kind. */
   of: z.string().max(100).optional(),
   /** Set by the server if somebody else wrote the erased event. */
   author: UserId.optional(),

@@ -33,7 +33,7 @@ const FilesShared = z.object({
 
 const ErasureEvent = z.discriminatedUnion('kind', [ContentErased, Remainder, FilesShared])
 
-/** One person's act of erasing. `of` is the kind of the event, which older erasures do not name. */
+/** One person's act of erasing. `of` is the kind of the event, once the server has named it. */
 export type Erasure = {
   id: EventId
   by: UserId

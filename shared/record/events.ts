@@ -119,8 +119,12 @@ export type RawEvent = z.infer<typeof RawEvent>
 const hasErasableFields = (kind: string): boolean => typeof rulesOf(kind)?.erasable === 'object'
 
 /** Parses the events that this version understands and skips the rest. Partly erased ones get their remainders. */
+export const parsedEvents = (events: readonly RawEvent[]): StampedPlanEvent[] =>
+  withRemainders(events, hasErasableFields).flatMap(
+    (event) =>
+      StampedPlanEvent.safeParse(event.standIn ? { ...event, body: event.standIn } : event).data ?? [],
+  )
+
+/** The same in today's form, which their hashes may not cover. */
 export const knownEvents = (events: readonly RawEvent[]): StampedPlanEvent[] =>
-  withRemainders(events, hasErasableFields).flatMap((event) => {
-    const known = StampedPlanEvent.safeParse(event.standIn ? { ...event, body: event.standIn } : event).data
-    return known ? { ...known, body: known.body && upgrade(EVENT_UPGRADES, known.body) } : []
-  })
+  parsedEvents(events).map((event) => ({ ...event, body: event.body && upgrade(EVENT_UPGRADES, event.body) }))

@@ -5,7 +5,7 @@ import { EventId, UserId } from '#shared/plan/ids.ts'
 import { rulesOf } from './decide.ts'
 import { erasureIn } from './entries.ts'
 import { erasableItems } from './erasable.ts'
-import { knownEvents, PlanEventBody, type RawEvent } from './events.ts'
+import { knownEvents, parsedEvents, PlanEventBody, type RawEvent } from './events.ts'
 import { filesAt } from './fieldPaths.ts'
 import { ErasedVersions, LostFacts } from './lostSummary.ts'
 import { RowEvent } from './progress/events.ts'
@@ -104,7 +104,7 @@ export function presenceIn(
  */
 export function findLost(held: readonly RawEvent[], current: readonly RawEvent[]): LostEvent[] {
   const isPresent = presenceIn(current)
-  const events = knownEvents(held.map(({ standIn: _standIn, ...event }) => event))
+  const events = parsedEvents(held.map(({ standIn: _standIn, ...event }) => event))
   const items = erasableItems(events)
   const seqs = new Map(events.map(({ id, seq }) => [id, seq]))
   const narrowed = new Set(

@@ -166,6 +166,17 @@ describeEngines((databaseUrl) => {
     await expectSound()
   })
 
+  test('[V10] a tally notes a teller whose removal the round’s record lacks, as after a recovery', async () => {
+    const { app, chair, member, plan, roundOf } = await setUp()
+    const gone = await identify(member)
+    const terms = { method: 'meeting', eligible: 5, rule: PRESETS.congress.rule } as const
+    const ballot = await openBallot(chair, plan, [], { ...terms, tellers: [gone] })
+    for (const { id } of await app.store.committees.list())
+      await app.store.members.remove(id, gone.id, app.clock)
+    await post(chair, plan, { kind: 'tally-entered', ...ballot, tally: UNANIMOUS })
+    expect(await roundOf(plan)).toMatchObject({ status: 'open', left: [gone.id] })
+  })
+
   test('[V10] the chair is told of a removed teller and names another, who must confirm', async () => {
     const { app, chair, member, delegate, reader, plan, remove, roundOf, expectSound } = await setUp()
     const [own, stays, gone, next] = [

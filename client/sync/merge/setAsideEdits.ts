@@ -12,7 +12,8 @@ import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { carryPositions, commentedText, keepingPositions } from '#shared/text/carryPositions.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { hasAppliedStrayText, wholeTextOf } from '#shared/upgrade/setAside/lostBlocks.ts'
+import { SET_ASIDE_UPGRADES } from '#shared/upgrade/setAside/steps.ts'
+import { upgrade } from '#shared/upgrade/step.ts'
 import type { SetAsideRecord } from '../storage/setAsideRecord.ts'
 import { strayText } from '../yjs/structStore.ts'
 import { docOf } from '../yjs/updates.ts'
@@ -23,9 +24,9 @@ import { deletesUnrelated, undoesOthers } from './undoesOthers.ts'
 /** One edit that was set aside. `place` is its block id or `front:<key>`; `key` identifies the edit. */
 export type SetAsideEdit = Conflict & { key: string; place: string }
 
-function readOurs({ id, done }: SetAsideRecord, doc: Y.Doc): Tree {
+function readOurs({ id }: SetAsideRecord, doc: Y.Doc): Tree {
   const [tree, text] = [readTree(doc), strayText(doc)]
-  if (text.trim() === '' || hasAppliedStrayText(done)) return tree
+  if (text.trim() === '') return tree
   const stray = { ...createNode(NODES.paragraph, { id: deriveId(id) }), runs: [{ text, marks: '' }] }
   return { ...tree, body: [...tree.body, stray] }
 }
@@ -49,9 +50,12 @@ function parse(record: SetAsideRecord): Parsed {
 /** The record's two sides of a merge with `current`, whose tree is `now`. */
 function versionsOf(record: SetAsideRecord, current: Y.Doc, now: Tree): { base: Tree; ours: Tree } {
   const { doc, base, ours } = parse(record)
-  const restore = (tree: Tree): Tree =>
-    record.reason === 'merged-away' ? wholeTextOf(tree, ours, now) : tree
-  return { base: restore(base ?? commonAncestor(doc, current)), ours: restore(ours) }
+  return upgrade(SET_ASIDE_UPGRADES, {
+    record,
+    base: base ?? commonAncestor(doc, current),
+    ours,
+    current: now,
+  })
 }
 
 function placeOf({ kind, field, patch, block }: Conflict): string {

@@ -70,7 +70,7 @@ async function sealIfAdopted(_body: unknown, context: EffectContext): Promise<vo
   await store.frozenTexts.setSeal({ ...signed, signature: await sign(store, sealText(signed)) })
 }
 
-/** A tally must not wait for a teller who is no member, even if the round's record lacks her departure. */
+/** A tally must not wait for a teller who has left. After a recovery from devices, only the member list may know that. */
 async function recordMissingTellers(context: EffectContext): Promise<void> {
   const round = currentRound(context.state.rounds)
   if (round?.status !== 'open') return

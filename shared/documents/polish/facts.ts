@@ -140,8 +140,7 @@ export function statesFact(text: string): (fact: Fact) => boolean {
   const hasFigure = (key: string): boolean => {
     const [, number, unit] = COUNT.exec(key) ?? []
     if (keys.has(key)) return true
-    // A stored warning's key may end in 个, which says no more than a bare number.
-    return number !== undefined && (unit === '' || unit === '个' ? counts : keys).has(number)
+    return number !== undefined && (unit === '' ? counts : keys).has(number)
   }
   return ({ kind, key }) => {
     if (kind === 'figure') return key.split('~').every(hasFigure)

@@ -2,7 +2,8 @@
 import type { Front } from '#shared/plan/blocks/block.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { givenName } from '#shared/plan/decisions/owners.ts'
-import { firstCompactTitle } from '#shared/upgrade/frozen/annexTitle.ts'
+import { ANNEX_UPGRADES } from '#shared/upgrade/annex/steps.ts'
+import { upgrade } from '#shared/upgrade/step.ts'
 import { EVENT_VERBS, PHRASES } from '../reader/entries.ts'
 import { BUDGET_WORD, NAMES_BUDGET, ROLES, TOTAL } from '../reader/values.ts'
 import { pattern, toSimplified, withFlags } from '../reader/text.ts'
@@ -114,8 +115,8 @@ export function shortTitle(row: TitledRow): string {
 }
 
 /** A row's title in this plan's compact annex. */
-export const compactTitle = (row: TitledRow, { annexVersion }: Pick<Front, 'annexVersion'>): string =>
-  annexVersion ? shortTitle(row) : firstCompactTitle(row)
+export const compactTitle = (row: TitledRow, front: Pick<Front, 'annexVersion'>): string =>
+  upgrade(ANNEX_UPGRADES, { row, front, title: shortTitle(row) }).title
 
 /** A title may start in the middle of its sentence. A name such as iPad keeps its spelling. */
 export const capitalised = (title: string, lang: Plan['lang']): string =>

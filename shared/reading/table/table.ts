@@ -5,7 +5,8 @@ import { type Amount, ceilingOf, type Plan, type Section, type Sum } from '#shar
 import { sum } from '#shared/plan/lib/sum.ts'
 import { type TermMonth, termOf } from '#shared/plan/calendar/term.ts'
 import type { CostedPlan } from '../budget/kept.ts'
-import { statedInText } from '#shared/upgrade/budgets/statedInText.ts'
+import { TOTAL_UPGRADES } from '#shared/upgrade/statedTotal/steps.ts'
+import { upgrade } from '#shared/upgrade/step.ts'
 import type { Combination } from '../budget/schema.ts'
 import { type BudgetEntry, type LeftOutReason, totalBudget, wrongTotals } from '../budget/total.ts'
 import { currencyKey, isAllYear } from '../reader/values.ts'
@@ -79,9 +80,6 @@ function cachedCells(entry: BudgetEntry, lang: Plan['lang'], text: string | unde
   return cells
 }
 
-const statedOf = (plan: Plan, blocks: readonly TableBlock[]): Amount | null =>
-  plan.budget ? (plan.budget.stated?.amount ?? null) : statedInText(plan, blocks.filter(listedOnce(plan)))
-
 /** The sums that are left out without the author's word, and the totals that their costs do not add up to. */
 export const undecidedSums = (plan: Plan): Sum[] => [
   ...(plan.budget?.leftOut.filter(({ isDecided }) => !isDecided) ?? []),
@@ -145,13 +143,14 @@ export function taskTableOf(plan: CostedPlan, blocks: readonly TableBlock[]): Ta
         section: section ?? null,
       })
   }
+  const total = { plan, blocks: blocks.filter(listedOnce(plan)), stated: plan.budget?.stated?.amount ?? null }
   return {
     lang,
     period,
     term,
     rows,
     totals: sums.map(({ total }) => total),
-    stated: plan.keptTotal === undefined ? statedOf(plan, blocks) : plan.keptTotal,
+    stated: plan.keptTotal === undefined ? upgrade(TOTAL_UPGRADES, total).stated : plan.keptTotal,
     costs: plan.costs ?? [],
     combination,
     undecided: countUndecided(plan, combination),

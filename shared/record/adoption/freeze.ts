@@ -5,7 +5,8 @@ import { renderPlan } from '#shared/reading/paper/render.ts'
 import { asTyped } from '#shared/reading/render/annex.ts'
 import { signatureLines } from '#shared/reading/render/signatures.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { earlierForms, earlierSignature } from '#shared/upgrade/frozen/forms.ts'
+import { earlierSignature, FROZEN_UPGRADES } from '#shared/upgrade/frozen/steps.ts'
+import { upgrade } from '#shared/upgrade/step.ts'
 import { canonical } from '../journal.ts'
 import { fingerprintOf, FROZEN_HEADER, type FrozenPlan } from './frozen.ts'
 
@@ -17,20 +18,19 @@ export function frozenPlanOf(doc: Y.Doc, read = readPlan, signatureOf = signatur
   return { ...FROZEN_HEADER, ...text, plan: withSourceOffsets(plan, front, blocks) }
 }
 
-function textOf(frozen: unknown): FrozenText {
-  const text = canonical(frozen)
-  return { canonical: text, fingerprint: fingerprintOf(text) }
-}
-
 /**
  * A document's canonical form and its fingerprint. They depend on its content, not on its editing history. If
- * `expected` is the fingerprint of one of the text's `earlierForms`, the result has that form.
+ * `expected` is the fingerprint of a form that shared/upgrade finds for the text, the result has that form.
  */
 export function freeze(doc: Y.Doc, expected?: string): FrozenText {
-  const current = textOf(frozenPlanOf(doc))
+  const text = canonical(frozenPlanOf(doc))
+  const current = { canonical: text, fingerprint: fingerprintOf(text) }
   if (expected === undefined || current.fingerprint === expected) return current
-  const forms = earlierForms((...rules) => frozenPlanOf(doc, ...rules))
-  return forms.map(textOf).find(({ fingerprint }) => fingerprint === expected) ?? current
+  const { found } = upgrade(FROZEN_UPGRADES, {
+    expected,
+    freezeWith: (...rules) => frozenPlanOf(doc, ...rules),
+  })
+  return found ? { canonical: found, fingerprint: expected } : current
 }
 
 /** Whether a document prints the blocks that were frozen. */

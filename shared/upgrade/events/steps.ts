@@ -6,6 +6,14 @@ import type { UpgradeStep } from '../step.ts'
 /** The defaults of old events. They apply to the parsed body, so the hashed one stays as it is. */
 export const EVENT_UPGRADES: readonly UpgradeStep<SubjectEventBody>[] = [
   {
+    name: 'a report’s files are for all who see the plan',
+    writtenUpTo: '0.2',
+    up: (body) =>
+      'content' in body && body.content.files?.length && !body.content.audience
+        ? { ...body, content: { ...body.content, audience: 'everyone' } }
+        : body,
+  },
+  {
     name: 'a closed year adds up work that was reported twice',
     writtenUpTo: '0.9',
     up: (body) =>

@@ -72,7 +72,7 @@ function changeOf(body: Body, { anchor, base }: Based, wording: string, isExact:
   return { version: 1, ...place, move: [], from: [from], to: isEmptied ? [] : [to] }
 }
 
-/** Rebuilds the block for an old suggestion that stored none: from its quote and context, and beyond those from today's text. */
+/** Rebuilds the block for a suggestion that stored none, as a program's may: from its quote and context, and beyond those from today's text. */
 function guessBase(doc: Y.Doc, body: Body, anchor: Anchor): (Based & { isCertain: boolean }) | null {
   const found = findWording(doc, body, anchor)
   const leaf = found?.leaf ?? leavesOf(body).find(({ id }) => id === anchor.block)
@@ -104,7 +104,7 @@ export function readChange(
 ): { change: StoredChange; isCertain: boolean } | null {
   const { anchor, suggestion, base, patch, fromDraft } = stored
   if (patch !== undefined) {
-    // Without `places`, only the block above says where new blocks go.
+    // A program's patch may lack `places`. Only the block above then says where new blocks go.
     const [above] = changeKindOf(patch) === 'insertion' && patch.places === undefined ? patch.after : []
     return {
       change: patch,

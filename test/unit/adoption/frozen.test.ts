@@ -7,7 +7,7 @@ import { digest as browserSha256 } from '../../../node_modules/lib0/hash/sha256.
 import { BlockId } from '#shared/plan/ids.ts'
 import { blocksOfText, documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import { checkCodeOf, matchesCode } from '#shared/record/adoption/code.ts'
-import { earlierSignature } from '#shared/upgrade/frozen/forms.ts'
+import { earlierSignature } from '#shared/upgrade/frozen/steps.ts'
 import { freeze, frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 import { canonical as canonicalOf } from '#shared/record/journal.ts'

@@ -3,7 +3,9 @@ import { expect, test } from 'vitest'
 import type { SetAsideRecord } from '../../../client/sync/storage/setAsideRecord.ts'
 import { setAsideEdits } from '../../../client/sync/merge/setAsideEdits.ts'
 import { docOf } from '../../../client/sync/yjs/updates.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { applyChoice } from '#shared/writing/merge/resolve.ts'
+import { releasedSetAside } from '../../harness/upgrade/samples/setAside.ts'
 import { stateWith, type, words } from './device.ts'
 
 const base = stateWith('一', '二', '三')
@@ -232,6 +234,17 @@ test('[P3] text that the first release kept from a cell of a moved table goes ba
   const expected = body(now).toJSON().replace('春游', '春游，甲')
   applyAll({ ...record(kept('春游，甲'), kept('春游')), reason: 'merged-away' }, now)
   expect(body(now).toJSON()).toBe(expected)
+})
+
+test.each([
+  ['block', ['全年工作安排', '走访职工，请王芳安排', '四月', '组织春游', '其他事项']],
+  ['cell', ['工作安排', '走访职工', '其他事项', '四月', '组织春游，请王芳安排']],
+  ['stray', ['全年工作安排', '走访职工', '四月', '组织春游', '其他事项', '每季一次']],
+] as const)('[O5] the set-aside %s that 0.1 wrote is applied once, in its place', (name, expected) => {
+  const { record: aside, current } = releasedSetAside(name)
+  expect(setAsideEdits(aside, current)).toHaveLength(1)
+  applyAll(aside, current)
+  expect(blocksOfDoc(current).blocks.map(({ text }) => text)).toEqual(expected)
 })
 
 test('after a restore, an edit that would undo a colleague’s is applied only on insisting', () => {

@@ -12,6 +12,11 @@ type Samples = { samples: () => Iterable<unknown> | Promise<Iterable<unknown>> }
 
 const KINDS = globSync('**/steps.ts', { cwd: source('shared/upgrade') }).map(dirname)
 
+test('each folder of shared/upgrade has a list of steps', () => {
+  const folders = globSync('*/**/*.ts', { cwd: source('shared/upgrade') }).map(dirname)
+  expect(new Set(folders)).toEqual(new Set(KINDS))
+})
+
 test.each(KINDS)('[O5] each step of shared/upgrade/%s converts data that a release wrote', async (kind) => {
   const exported: Record<string, UpgradeStep<unknown>[]> = await import(
     source(`shared/upgrade/${kind}/steps.ts`)

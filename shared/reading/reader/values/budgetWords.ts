@@ -1,7 +1,4 @@
-/**
- * The words that call a sum a budget, for every rule that looks for one. The totals of adopted plans are read with
- * them too, so a new word needs a new READING (shared/record/progress/baseline.ts).
- */
+/** The words that call a sum a budget, for every rule that looks for one. shared/upgrade reads frozen totals with them too. */
 import { pattern, words } from '../text/patterns.ts'
 
 /** These name the money itself, so they can also lead a value or follow its sum: 总经费3000元, 3000元的费用. */

@@ -1,6 +1,10 @@
-/** The titles of a compact annex without `annexVersion`, as 0.7 made it. The codes of such plans depend on this result. */
+/** The titles of a compact annex without `annexVersion`, as 0.8 made it. The codes of such plans depend on this result. */
+import type { Front } from '#shared/plan/blocks/block.ts'
 import { PHRASES } from '#shared/reading/reader/entries.ts'
 import type { TitledRow } from '#shared/reading/table/table.ts'
+import type { UpgradeStep } from '../step.ts'
+
+export type AnnexRow = { row: TitledRow; front: Pick<Front, 'annexVersion'>; title: string }
 
 /** A shorter rest says too little: 完成. */
 const MIN_LENGTH = 3
@@ -26,11 +30,18 @@ function repeatsOf({ entry: { words = {}, fixed }, cells, cost }: TitledRow): st
   ].filter(Boolean)
 }
 
-export function firstCompactTitle(row: TitledRow): string {
+function withFirstTitle(annexed: AnnexRow): AnnexRow {
+  const { row, front } = annexed
+  if (front.annexVersion) return annexed
   const repeats = repeatsOf(row).map((source) => new RegExp(source, 'u'))
   const shorten = (title: string): string => {
     const rest = repeats.reduce((left, repeat) => left.replace(repeat, ''), title)
     return rest === title || rest.length < MIN_LENGTH ? title : shorten(rest)
   }
-  return shorten(row.cells.title)
+  const title = shorten(row.cells.title)
+  return title === annexed.title ? annexed : { ...annexed, title }
 }
+
+export const ANNEX_UPGRADES: readonly UpgradeStep<AnnexRow>[] = [
+  { name: 'a title loses only the values at its ends', writtenUpTo: '0.8', up: withFirstTitle },
+]

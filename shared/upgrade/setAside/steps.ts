@@ -1,16 +1,27 @@
-/**
- * Set-aside records that 0.1 stored in a browser. They convert only against the plan's present text, so they are no
- * steps.
- */
-import { idsOf, type Node, withoutSource } from '#shared/text/merge/node.ts'
+/** Set-aside records that 0.1 stored in a browser. */
+import { deriveId, idsOf, type Node, withoutSource } from '#shared/text/merge/node.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
+import type { UpgradeStep } from '../step.ts'
 
-/** Whether the record's text outside any block was applied, which 0.1 noted under a name of its own. */
-export const hasAppliedStrayText = (done: readonly string[]): boolean => done.includes('stray')
+/** A record's two sides of a merge, and the plan's present text. */
+export type SetAsideSides = {
+  record: { id: string; reason: string; done: readonly string[] }
+  base: Tree
+  ours: Tree
+  current: Tree
+}
+
+/** 0.1 noted under a name of its own that the text outside any block was applied. */
+function withoutAppliedStray(sides: SetAsideSides): SetAsideSides {
+  const { record, ours } = sides
+  if (!record.done.includes('stray')) return sides
+  const body = ours.body.filter(({ attrs }) => attrs['id'] !== deriveId(record.id))
+  return { ...sides, ours: { ...ours, body } }
+}
 
 /** 0.1 kept a lost cell as a paragraph with the cell's id. Puts it into its table, if that still exists. */
-function restoreCells(kept: Tree, current: Tree): Tree {
+function restoreCells(kept: Tree, { current }: SetAsideSides): Tree {
   const byId = new Map(kept.body.map((node) => [node.attrs['id'], node]))
   const placed = new Set<Node>()
   const fill = (node: Node): Node => {
@@ -37,7 +48,7 @@ const isPlaceholder = ({ type, attrs, runs }: Node): boolean =>
  * Such a record holds only the lost blocks and their placeholders. The rest is taken from the current text, or the
  * merge would read a neighbour as the lost block's replacement.
  */
-function addOtherBlocks(kept: Tree, ours: Tree, current: Tree): Tree {
+function addOtherBlocks(kept: Tree, { ours, current }: SetAsideSides): Tree {
   const blocks = current.body.filter(({ type }) => type !== NODES.table).map(withoutSource)
   const placeholders = new Set(ours.body.filter(isPlaceholder).flatMap(idsOf))
   const neighbours = new Map(
@@ -48,6 +59,16 @@ function addOtherBlocks(kept: Tree, ours: Tree, current: Tree): Tree {
   return { ...kept, body: [...body, ...blocks.filter((node) => !idsOf(node).some((id) => ids.has(id)))] }
 }
 
-/** One side of a 'merged-away' record as a whole text. `ours` is the record's own side. */
-export const wholeTextOf = (kept: Tree, ours: Tree, current: Tree): Tree =>
-  addOtherBlocks(restoreCells(kept, current), ours, current)
+/** Makes a step of a rule for each side of a record of words that were typed into a deleted block. */
+const ofLostBlocks =
+  (restore: (kept: Tree, sides: SetAsideSides) => Tree) =>
+  (sides: SetAsideSides): SetAsideSides =>
+    sides.record.reason === 'merged-away'
+      ? { ...sides, base: restore(sides.base, sides), ours: restore(sides.ours, sides) }
+      : sides
+
+export const SET_ASIDE_UPGRADES: readonly UpgradeStep<SetAsideSides>[] = [
+  { name: 'stray text that was applied is left out', writtenUpTo: '0.1', up: withoutAppliedStray },
+  { name: 'lost cells return to their tables', writtenUpTo: '0.1', up: ofLostBlocks(restoreCells) },
+  { name: 'lost blocks get the rest of the text', writtenUpTo: '0.1', up: ofLostBlocks(addOtherBlocks) },
+]

@@ -2,14 +2,19 @@
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { Amount, Plan, Section } from '#shared/plan/plan.ts'
 import { type BudgetTextLine, statedTotal } from '#shared/reading/reader/sums.ts'
+import type { UpgradeStep } from '../step.ts'
 
 type Searched = Pick<Block, 'id' | 'kind' | 'text'> & { cell?: { table: number; row: number } }
+
+export type StatedTotal = { plan: Plan; blocks: readonly Searched[]; stated: Amount | null }
 
 const isSameRow = (a: Searched | undefined, { cell }: Searched): boolean =>
   cell !== undefined && a?.cell?.table === cell.table && a.cell.row === cell.row
 
-export function statedInText({ sections, period }: Plan, blocks: readonly Searched[]): Amount | null {
-  const opened = new Map(sections.map((one) => [one.block, one]))
+function withTotalInText(total: StatedTotal): StatedTotal {
+  const { plan, blocks } = total
+  if (plan.budget) return total
+  const opened = new Map(plan.sections.map((one) => [one.block, one]))
   const lines: BudgetTextLine[] = []
   let section: Section | undefined
   for (const [at, block] of blocks.entries()) {
@@ -19,5 +24,10 @@ export function statedInText({ sections, period }: Plan, blocks: readonly Search
     if (line) line.text += ` ${text}`
     else lines.push({ text, isItem: kind === 'monthlyItem', isInBudgetSection: section?.kind === 'budget' })
   }
-  return statedTotal(lines, period)
+  const stated = statedTotal(lines, plan.period)
+  return stated ? { ...total, stated } : total
 }
+
+export const TOTAL_UPGRADES: readonly UpgradeStep<StatedTotal>[] = [
+  { name: 'the total is searched for in the text', writtenUpTo: '0.6', up: withTotalInText },
+]

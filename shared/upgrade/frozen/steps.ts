@@ -1,7 +1,16 @@
 /** The frozen forms that releases gave a text, for a round whose stored copy is not at hand. */
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { issuerLines } from '#shared/reading/render/issuerLines.ts'
-import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
+import { fingerprintOf, type FrozenPlan } from '#shared/record/adoption/frozen.ts'
+import { canonical } from '#shared/record/journal.ts'
+import type { UpgradeStep } from '../step.ts'
+
+/** `freezeWith` freezes the text with another reader and signature. `found` is the form with the `expected` fingerprint. */
+export type FormSearch = {
+  expected: string
+  freezeWith: (read: typeof readPlan, signatureOf: typeof issuerLines) => FrozenPlan
+  found?: string
+}
 
 /** Releases up to 0.8 printed just the issuer and the date as the signature. */
 export const earlierSignature = issuerLines
@@ -29,11 +38,16 @@ const readWithoutSums: typeof readPlan = (...text) => {
   return earlier
 }
 
-/** Newest first. `freezeWith` freezes the text with another reader and signature. */
-export function earlierForms(
-  freezeWith: (read: typeof readPlan, signatureOf: typeof issuerLines) => FrozenPlan,
-): unknown[] {
-  const frozen = freezeWith(readUsualTargets, earlierSignature)
-  const earlier = frozen.plan.budget ? freezeWith(readWithoutSums, earlierSignature) : frozen
-  return [frozen, earlier, asReleased(earlier)]
-}
+const trying =
+  (read: typeof readPlan, formOf = (frozen: FrozenPlan): unknown => frozen) =>
+  (search: FormSearch): FormSearch => {
+    if (search.found) return search
+    const found = canonical(formOf(search.freezeWith(read, earlierSignature)))
+    return fingerprintOf(found) === search.expected ? { ...search, found } : search
+  }
+
+export const FROZEN_UPGRADES: readonly UpgradeStep<FormSearch>[] = [
+  { name: 'entries have no titles or words', writtenUpTo: '0.5', up: trying(readWithoutSums, asReleased) },
+  { name: 'the text’s sums are not accounted for', writtenUpTo: '0.6', up: trying(readWithoutSums) },
+  { name: 'usual targets and a short signature', writtenUpTo: '0.8', up: trying(readUsualTargets) },
+]
