@@ -9,7 +9,7 @@ import { ArchiveError, type ArchiveProblem } from '../store/archive/archiveError
 import { exportArchive, type ExportRequest } from '../store/archive/exportArchive.ts'
 import { importArchive } from '../store/archive/importArchive.ts'
 import { createChairLink } from './chairLink.ts'
-import { addressOf, command, needData, prepareData, withData, CliError } from './command.ts'
+import { addressOf, command, prepareData, withData, CliError } from './command.ts'
 import { COMMITTEE_OPTION, selectCommittee } from './selectCommittee.ts'
 
 const USAGE = `${tr('用法：', 'Usage: ')}gongni committee export [--committee ID] [-o FILE] | import FILE`
@@ -51,7 +51,6 @@ export const exportCommittee = command(
   { ...COMMITTEE_OPTION, out: { type: 'string', short: 'o' } },
   ({ config, values, positionals }) => {
     if (positionals.length > 1) throw new CliError(USAGE, 2)
-    needData(config)
     return withData(config, async (store) => {
       const committee = await selectCommittee(store, values.committee)
       const request = { location: store.location, committee, exportedAt: Date.now() }

@@ -4,7 +4,7 @@ import { createCommittee } from '../features/people/founding.ts'
 import { tr } from '../lib/locale.ts'
 import type { Store } from '../store/store.ts'
 import { blankPlan } from './blankPlan.ts'
-import { command, withData, CliError } from './command.ts'
+import { command, withNewData, CliError } from './command.ts'
 import { COMMITTEE_OPTION, selectCommittee } from './selectCommittee.ts'
 
 /** The committee of the data folder; a fresh one is founded in a folder that has none. */
@@ -23,7 +23,7 @@ export const benchPrepare = command(
     const count = Number(values.count)
     if (!Number.isInteger(count) || count < 1)
       throw new CliError(tr('--count 应为计划的份数。', '--count takes a number of plans'), 2)
-    return withData(config, async (store) => {
+    return withNewData(config, async (store) => {
       const at = Date.now()
       const { plans, token } = await store.transaction(async () => {
         const committee = await committeeOf(store, values.committee, at)

@@ -1,20 +1,13 @@
-import { PlanId } from '#shared/plan/ids.ts'
 import { createBundle } from '../features/publish/bundle.ts'
 import { ApiError } from '../lib/apiError.ts'
 import { errorMessage } from '../lib/errors.ts'
 import { tr } from '../lib/locale.ts'
-import { command, needData, withData, CliError } from './command.ts'
+import { command, withPlan, CliError } from './command.ts'
 import { writeOutput } from './output.ts'
 
 /** `bundle PLAN [-o FILE]`: prints the path written. */
-export const bundle = command({ out: { type: 'string', short: 'o' } }, ({ config, values, positionals }) => {
-  const id = PlanId.safeParse(positionals[0]).data
-  if (id === undefined || positionals.length > 1)
-    throw new CliError(tr('请给出一份计划的 ID。', 'Name one plan ID.'), 2)
-  needData(config)
-  return withData(config, async (store) => {
-    const plan = await store.plans.find(id)
-    if (plan === null) throw new CliError(tr(`没有这份计划：${id}`, `No such plan: ${id}`))
+export const bundle = command({ out: { type: 'string', short: 'o' } }, ({ config, values, positionals }) =>
+  withPlan(config, positionals, async (store, plan) => {
     const created = await createBundle(store, plan).catch((cause: unknown) => {
       const isKeyLost = cause instanceof ApiError && cause.code === 'key-lost'
       const why = isKeyLost ? tr('原来的签名密钥已丢失。', 'its signing key was lost.') : errorMessage(cause)
@@ -26,5 +19,5 @@ export const bundle = command({ out: { type: 'string', short: 'o' } }, ({ config
       )
     writeOutput(values.out, created.name, created.file)
     return 0
-  })
-})
+  }),
+)

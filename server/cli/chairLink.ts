@@ -1,11 +1,11 @@
 import type { CommitteeId } from '#shared/plan/ids.ts'
 import { isJoinedChair } from '../features/people/chairs.ts'
 import { FIRST_CHAIR_DAYS, inviteFirstChair } from '../features/people/invitations.ts'
-import { issueLoginLink, RECOVERY_LINK_MS } from '../features/people/logins.ts'
+import { issueLoginLink, RECOVERY_LINK_MS, revokeLinksOf } from '../features/people/logins.ts'
 import { findByFormerName } from '../features/people/renaming.ts'
 import { bilingual, tr } from '../lib/locale.ts'
 import type { Store } from '../store/store.ts'
-import { addressOf, command, needData, withData, CliError } from './command.ts'
+import { addressOf, command, withData, CliError } from './command.ts'
 import { COMMITTEE_OPTION, selectCommittee } from './selectCommittee.ts'
 
 /** A line with a chair's login link, or with an invitation if no chair has joined yet. */
@@ -38,7 +38,7 @@ export async function createChairLink(
   const { token } = await store.transaction(async () => {
     if (endOthers) {
       await store.sessions.endAll(chair.id)
-      await store.calendarFeeds.removeAll(chair.id)
+      await revokeLinksOf(store, chair.id)
     }
     return issueLoginLink(store, { user: chair.id, committee }, chair.id, RECOVERY_LINK_MS, Date.now())
   })
@@ -53,7 +53,6 @@ export async function createChairLink(
 export const chairLink = command(
   { ...COMMITTEE_OPTION, 'end-others': { type: 'boolean', default: false } },
   ({ config, values, positionals: [name] }) => {
-    needData(config)
     return withData(config, async (store) => {
       const committee = await selectCommittee(store, values.committee)
       const address = await addressOf(store, config)

@@ -8,8 +8,8 @@ import type { Config } from '../lib/config.ts'
 import { terminalLanguage, tr } from '../lib/locale.ts'
 import { docOfLog } from '../store/text/apply.ts'
 import { updatesOf } from '../store/text/textStore.ts'
-import { CliError, command, needData, withData } from './command.ts'
-import { openFile, reportOmission, UnreadablePlanError } from './read.ts'
+import { CliError, command, withPlan } from './command.ts'
+import { openFile, reportOmission } from './read.ts'
 
 /** Far more than any plan has. A file within the size limit can hold millions of lines. */
 const MAX_LINES = 50_000
@@ -17,9 +17,7 @@ const MAX_CHARACTERS = 1_000_000
 
 /** Each plan of a collection is checked by itself, as an import would split it. */
 async function checkFile(file: string, lang: Plan['lang']): Promise<ReportEntry[]> {
-  const document = await openFile(file).catch((cause: unknown) => {
-    throw cause instanceof UnreadablePlanError ? new CliError(cause.message) : cause
-  })
+  const document = await openFile(file)
   const { text } = document
   if (text.length > MAX_CHARACTERS || text.split('\n', MAX_LINES + 1).length > MAX_LINES)
     throw new CliError(
@@ -41,15 +39,11 @@ async function checkFile(file: string, lang: Plan['lang']): Promise<ReportEntry[
   })
 }
 
-function checkStored(config: Config, id: PlanId, lang: Plan['lang']): Promise<ReportEntry[]> {
-  needData(config)
-  return withData(config, async (store) => {
-    const stored = await store.plans.find(id)
-    if (stored === null) throw new CliError(tr(`没有这份计划：${id}`, `No such plan: ${id}`))
+const checkStored = (config: Config, id: PlanId, lang: Plan['lang']): Promise<ReportEntry[]> =>
+  withPlan(config, [id], async (store, stored) => {
     const doc = docOfLog(id, updatesOf(await store.texts.stored(id)))
     return checkDoc(doc, await loadPlanFacts(store, stored), lang)
   })
-}
 
 const MAX_QUOTE = 80
 

@@ -1,11 +1,13 @@
 import { existsSync } from 'node:fs'
 import { parseArgs, type ParseArgsOptionsConfig } from 'node:util'
+import { PlanId } from '#shared/plan/ids.ts'
 import { publicUrl } from '../lib/addresses.ts'
 import { type Config, readConfig } from '../lib/config.ts'
 import { errorMessage } from '../lib/errors.ts'
 import { tr } from '../lib/locale.ts'
 import { databaseFile } from '../store/sqlite/connection.ts'
 import type { Store } from '../store/store.ts'
+import type { PlanRecord } from '../store/text/plans.ts'
 
 /** An error that the operator can fix. The message is one sentence that says how. */
 export class CliError extends Error {
@@ -102,12 +104,34 @@ async function open({ data, databaseUrl }: Location): Promise<Store> {
   }
 }
 
-/** Opens the store while `work` runs. Servers may be running on it. */
-export async function withData<T>(location: Location, work: (store: Store) => Promise<T>): Promise<T> {
+/** Opens or creates the store while `work` runs. Servers may be running on it. */
+export async function withNewData<T>(location: Location, work: (store: Store) => Promise<T>): Promise<T> {
   const store = await open(location)
   try {
     return await work(store)
   } finally {
     await store.maintenance.close()
   }
+}
+
+/** The same for data that must exist. */
+export function withData<T>(location: Location, work: (store: Store) => Promise<T>): Promise<T> {
+  needData(location)
+  return withNewData(location, work)
+}
+
+/** The same for one stored plan, which is the command's only word. */
+export function withPlan<T>(
+  location: Location,
+  words: readonly string[],
+  work: (store: Store, plan: PlanRecord) => Promise<T>,
+): Promise<T> {
+  const id = PlanId.safeParse(words[0]).data
+  if (id === undefined || words.length > 1)
+    throw new CliError(tr('请给出一份计划的 ID。', 'Name one plan ID.'), 2)
+  return withData(location, async (store) => {
+    const plan = await store.plans.find(id)
+    if (plan === null) throw new CliError(tr(`没有这份计划：${id}`, `No such plan: ${id}`))
+    return work(store, plan)
+  })
 }

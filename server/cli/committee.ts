@@ -10,7 +10,7 @@ import { bilingual, tr } from '../lib/locale.ts'
 import type { Store } from '../store/store.ts'
 import { exportCommittee, importCommittee } from './archive.ts'
 import { createChairLink } from './chairLink.ts'
-import { addressOf, command, needData, withData, CliError } from './command.ts'
+import { addressOf, command, withData, withNewData, CliError } from './command.ts'
 import { COMMITTEE_OPTION, selectCommittee } from './selectCommittee.ts'
 
 const USAGE = `${tr('用法：', 'Usage: ')}gongni committee add NAME [--chair NAME] [--federation] | chair NAME [--new] | promote ID | list | export | import FILE`
@@ -43,7 +43,7 @@ const add = command(
     if (given === undefined || extra !== undefined) throw new CliError(USAGE, 2)
     const name = parseName(given)
     const chair = values.chair === undefined ? undefined : parseName(values.chair)
-    return withData(config, async (store) => {
+    return withNewData(config, async (store) => {
       const id = await store.transaction(() => create(store, name, chair))
       if (values.federation) await store.federations.add(id)
       console.log(`${bilingual('委员会编号', 'committee')}: ${id}`)
@@ -68,7 +68,6 @@ const appoint = command(
   ({ config, values, positionals: [, given, extra] }) => {
     if (given === undefined || extra !== undefined) throw new CliError(USAGE, 2)
     const wanted = parseName(given)
-    needData(config)
     return withData(config, async (store) => {
       const committee = await selectCommittee(store, values.committee)
       const member = await store.transaction(async () => {
@@ -98,7 +97,6 @@ const appoint = command(
 
 const promote = command({}, ({ config, positionals: [, wanted] }) => {
   if (wanted === undefined) throw new CliError(USAGE, 2)
-  needData(config)
   return withData(config, async (store) => {
     await store.federations.add(await selectCommittee(store, wanted))
     return 0
@@ -106,7 +104,6 @@ const promote = command({}, ({ config, positionals: [, wanted] }) => {
 })
 
 const list = command({}, ({ config }) => {
-  needData(config)
   return withData(config, async (store) => {
     const rows = []
     for (const row of await store.committees.list()) {

@@ -18,9 +18,9 @@ import { planOfFile } from '../features/export/planOfFile.ts'
 import { OPERATOR_VIEWER } from '../features/export/viewer.ts'
 import type { Config } from '../lib/config.ts'
 import { tr } from '../lib/locale.ts'
-import { command, needData, withData, CliError } from './command.ts'
+import { command, withPlan, CliError } from './command.ts'
 import { writeOutput } from './output.ts'
-import { readFileAsPlan, UnreadablePlanError } from './read.ts'
+import { readFileAsPlan } from './read.ts'
 
 const OPTIONS = {
   to: { type: 'string' },
@@ -65,24 +65,12 @@ function invalidOption(field: PropertyKey | undefined): string {
   )
 }
 
-async function fromFile(file: string): Promise<StoredPlan> {
-  try {
-    return planOfFile(file, await readFileAsPlan(file))
-  } catch (cause) {
-    throw cause instanceof UnreadablePlanError ? new CliError(cause.message) : cause
-  }
-}
-
-function fromStore(config: Config, id: PlanId, request: DownloadRequest): Promise<StoredPlan> {
-  needData(config)
-  return withData(config, async (store) => {
-    if ((await store.plans.find(id)) === null)
-      throw new CliError(tr(`没有这份计划：${id}`, `No such plan: ${id}`))
+const fromStore = (config: Config, id: PlanId, request: DownloadRequest): Promise<StoredPlan> =>
+  withPlan(config, [id], async (store) => {
     // Plugins are slow to load, and add only to a workbook.
     const plugins = request.format === 'xlsx' ? (await import('../plugins/index.ts')).PLUGINS : []
     return loadForExport({ store, plugins }, id, OPERATOR_VIEWER, request)
   })
-}
 
 /** `export PLAN|FILE --to FORMAT`: prints the path written, and on stderr what the format omits. */
 export const exportCommand = command(OPTIONS, async ({ config, values, positionals }) => {
@@ -104,7 +92,10 @@ export const exportCommand = command(OPTIONS, async ({ config, values, positiona
     throw new CliError(tr('输出文件不能是原文件。', 'The output file must not be the input file.'), 2)
 
   const id = PlanId.safeParse(source)
-  const plan = id.success && !isFile ? await fromStore(config, id.data, request.data) : await fromFile(source)
+  const plan =
+    id.success && !isFile
+      ? await fromStore(config, id.data, request.data)
+      : planOfFile(source, await readFileAsPlan(source))
   const file = await runExportJob({ plan, request: request.data, now: Date.now() })
   if (file === 'too-many-rows')
     throw new CliError(

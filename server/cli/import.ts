@@ -5,7 +5,7 @@ import { storePlan } from '../features/plans/lifecycle.ts'
 import { tr } from '../lib/locale.ts'
 import { randomId } from '../store/secrets.ts'
 import { CliError, command, needData, withData } from './command.ts'
-import { openPlans, UnreadablePlanError } from './read.ts'
+import { openPlans } from './read.ts'
 import { COMMITTEE_OPTION, selectCommittee } from './selectCommittee.ts'
 
 /** `import FILE`: makes each of the file's plans, or none, and prints their ids as JSON. The server may be running. */
@@ -16,9 +16,7 @@ export const importCommand = command(
     if (file === undefined || positionals.length > 1)
       throw new CliError(tr('请给出一个文件：gongni import FILE', 'Name one file: gongni import FILE'), 2)
     needData(config)
-    const read = await openPlans(file, values['keep-all']).catch((cause: unknown) => {
-      throw cause instanceof UnreadablePlanError ? new CliError(cause.message) : cause
-    })
+    const read = await openPlans(file, values['keep-all'])
     const imports = read.plans.map((part) => {
       const encoded = encodePlan(part)
       if (encoded === null)

@@ -25,31 +25,25 @@ import { errorMessage } from '../lib/errors.ts'
 import { terminalLanguage, tr } from '../lib/locale.ts'
 import { WHY_UNREADABLE } from '../lib/unreadable.ts'
 import { randomId } from '../store/secrets.ts'
+import { CliError } from './command.ts'
 
-/** A file that cannot be read as a plan. The message says why, and what to do. */
-export class UnreadablePlanError extends Error {}
+const unreadable = (file: string, why: Reason): CliError => new CliError(tr(...WHY_UNREADABLE[why](file)))
 
-const unreadable = (file: string, why: Reason): UnreadablePlanError =>
-  new UnreadablePlanError(tr(...WHY_UNREADABLE[why](file)))
-
-/** The bytes of a file. Throws Unreadable. */
+/** The bytes of a file. Throws CliError. */
 function bytesOf(file: string): Uint8Array {
   try {
     const stat = statSync(file)
     if (!stat.isFile())
-      throw new UnreadablePlanError(
-        tr(`${file} 不是文件。请给出一份计划的文本文件。`, `${file} is not a file.`),
-      )
+      throw new CliError(tr(`${file} 不是文件。请给出一份计划的文本文件。`, `${file} is not a file.`))
     if (stat.size > importLimit(file)) throw unreadable(file, 'too-large')
     return readFileSync(file)
   } catch (cause) {
-    if (cause instanceof UnreadablePlanError) throw cause
+    if (cause instanceof CliError) throw cause
     const missing = cause instanceof Error && 'code' in cause && cause.code === 'ENOENT'
-    throw new UnreadablePlanError(
+    throw new CliError(
       missing
         ? tr(`没有这个文件：${file}`, `No such file: ${file}`)
         : tr(`${file} 打不开。请检查权限。`, `Cannot open ${file}. Check its permissions.`),
-      { cause },
     )
   }
 }
@@ -66,14 +60,14 @@ async function readSource(file: string): Promise<ImportedSource> {
   return read.document
 }
 
-/** A file's text and tables. Says on stderr what is left out. Throws Unreadable. */
+/** A file's text and tables. Says on stderr what is left out. Throws CliError. */
 export async function openFile(file: string): Promise<ImportedSource> {
   const source = await readSource(file)
   for (const omission of source.omitted ?? []) reportOmission(file, omission)
   return source
 }
 
-/** Reads a file as one plan. Throws Unreadable. */
+/** Reads a file as one plan. Throws CliError. */
 export async function readFileAsPlan(file: string): Promise<PlanContent> {
   const { content, planCount, unused } = readAsOnePlan(await openFile(file))
   if (planCount > 1)
@@ -87,7 +81,7 @@ export async function readFileAsPlan(file: string): Promise<PlanContent> {
   return content
 }
 
-/** The plans that an import makes of a file. Says on stderr what is left out. Throws Unreadable. */
+/** The plans that an import makes of a file. Says on stderr what is left out. Throws CliError. */
 export async function openPlans(file: string, keepsAll = false): Promise<PlansToImport> {
   const read = plansToImport(await readSource(file), () => BlockId.parse(randomId()), keepsAll)
   if (read === null) throw unreadable(file, 'empty')
@@ -165,7 +159,7 @@ export async function read(args: readonly string[]): Promise<number> {
     try {
       plans.push({ file, ...(await readingOf(file)) })
     } catch (cause) {
-      if (!(cause instanceof UnreadablePlanError)) throw cause
+      if (!(cause instanceof CliError)) throw cause
       console.error(cause.message)
       code = 1
     }

@@ -9,7 +9,7 @@ import { ApiError } from '../lib/apiError.ts'
 import { errorMessage } from '../lib/errors.ts'
 import { tr } from '../lib/locale.ts'
 import { createChairLink } from './chairLink.ts'
-import { addressOf, CliError, command, withData } from './command.ts'
+import { addressOf, CliError, command, withNewData } from './command.ts'
 
 const USAGE = `${tr('用法：', 'Usage: ')}gongni recover FILE... [--chair NAME] [--partial] [--data DIR]`
 const words = tr('zh', 'en') === 'zh' ? RECOVERY_WORDS['zh-Hans'] : RECOVERY_WORDS.en
@@ -65,7 +65,7 @@ export const recover = command(
         tr('请用 --chair 写明主席：', 'Name the chair with --chair: ') +
           chairs.map(({ name }) => name).join(tr('、', ', ')),
       )
-    return withData(config, async (store) => {
+    return withNewData(config, async (store) => {
       await commitRecovery(store, recovery, {
         chair: chair.id,
         byOperator: true,

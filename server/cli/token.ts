@@ -6,7 +6,7 @@ import { ApiError } from '../lib/apiError.ts'
 import { tr } from '../lib/locale.ts'
 import type { Store } from '../store/store.ts'
 import { blankPlan } from './blankPlan.ts'
-import { addressOf, command, needData, withData, CliError } from './command.ts'
+import { addressOf, command, withData, CliError } from './command.ts'
 import { COMMITTEE_OPTION, selectCommittee } from './selectCommittee.ts'
 
 const HOW = 'gongni token --plan ID|new --role chair|member|delegate|reader [--name NAME]'
@@ -53,7 +53,6 @@ function make(store: Store, where: PlanId | 'new', role: Role, chosen: Committee
 export const token = command(
   { ...COMMITTEE_OPTION, plan: { type: 'string' }, role: { type: 'string' }, name: { type: 'string' } },
   ({ config, values, positionals: [word, id = ''] }) => {
-    needData(config)
     return withData(config, async (store) => {
       const chosen = values.committee === undefined ? null : await selectCommittee(store, values.committee)
       const tokens = (await store.apiTokens.list()).filter(

@@ -1,12 +1,11 @@
 import { bilingual, tr } from '../lib/locale.ts'
-import { command, needData, withData, CliError } from './command.ts'
+import { command, withData, CliError } from './command.ts'
 
 /**
  * `verify-log [--data DIR]`: walks every plan's text and the whole record as they stand at one moment, and
  * names the first row that does not hold. The server may run meanwhile.
  */
 export const verifyLog = command({}, async ({ config }) => {
-  needData(config)
   return withData(config, async (store) => {
     const result = await store.verify()
     if ('corruption' in result) {

@@ -39,7 +39,6 @@ test('the session, the plan and the role are checked in that order, before the b
     if (route.role?.('reader') === false)
       expect(await send(reader, plan), label(route)).toBe('403 not-allowed')
   }
-  expect((await anonymous.send('DELETE', '/invites/bad')).said).toBe('404 not-found')
 })
 
 test('URLs encode their values and omit undefined ones', () => {

@@ -1,27 +1,26 @@
 import type { CommitteeId, UserId } from '#shared/plan/ids.ts'
 import { ERASED_TEXT } from '#shared/record/erasable.ts'
-import { type CommitteeEventBody, StampedCommitteeEvent } from '#shared/record/events.ts'
+import { type CommitteeEventBody } from '#shared/record/events.ts'
 import { mayChangeRole } from '#shared/record/permissions.ts'
 import type { FormerMembers } from '#shared/wire/routes/erasure.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { Session } from '../../store/people/sessions.ts'
-import { committeeScope } from '../../store/record/journal.ts'
+import { type AuditEvent, committeeScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 import { actAs, type Services } from '../people/authorize.ts'
 
 /** Stored as the name, so it follows the script of the name that it replaces. */
 const placeholderFor = (name: string): string => (/\p{Script=Han}/u.test(name) ? '匿名' : 'Anonymous')
 
-const readEvents = async (store: Store, committee: CommitteeId, kinds: CommitteeEventBody['kind'][]) =>
-  StampedCommitteeEvent.array().parse(await store.journal.all(committeeScope(committee), kinds))
+const NAMING_KINDS = ['founded', 'joined', 'listed', 'renamed', 'request-approved'] as const
 
 /** The event without what it says about this person, or null if it says nothing. */
 function withoutPerson(
-  { author, body }: StampedCommitteeEvent,
+  { author, body }: AuditEvent<(typeof NAMING_KINDS)[number]>,
   user: UserId,
   name: string,
 ): CommitteeEventBody | null {
-  switch (body?.kind) {
+  switch (body.kind) {
     case 'founded':
       return author === user ? { ...body, chair: name } : null
     case 'joined':
@@ -30,14 +29,12 @@ function withoutPerson(
       return body.user === user ? { ...body, name } : null
     case 'request-approved':
       return body.user === user ? { ...body, device: ERASED_TEXT } : null
-    default:
-      return null
   }
 }
 
 export async function listFormerMembers(store: Store, committee: CommitteeId): Promise<FormerMembers> {
-  const events = await readEvents(store, committee, ['anonymised'])
-  const done = new Set(events.map(({ body }) => body?.kind === 'anonymised' && body.user))
+  const events = await store.journal.audited(committee, ['anonymised'])
+  const done = new Set(events.map(({ body }) => body.user))
   const removed = await store.members.listRemoved(committee)
   return {
     people: removed.filter(({ id }) => !done.has(id)).map(({ id, name }) => ({ id, name })),
@@ -56,9 +53,7 @@ export async function eraseName(
 ): Promise<void> {
   const [{ committee }, user] = [caller, person.id]
   const name = placeholderFor(person.name)
-  const events = (
-    await readEvents(store, committee, ['founded', 'joined', 'listed', 'renamed', 'request-approved'])
-  ).flatMap((event) => {
+  const events = (await store.journal.audited(committee, NAMING_KINDS)).flatMap((event) => {
     const body = withoutPerson(event, user, name)
     return body === null ? [] : [{ ...event, body }]
   })

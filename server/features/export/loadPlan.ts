@@ -2,7 +2,7 @@ import { type DownloadRequest, hasFigures } from '#shared/documents/export/forma
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import { stampPublicKey } from '#shared/documents/review/stampKeys.ts'
 import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
-import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
+import type { EventId, PlanId } from '#shared/plan/ids.ts'
 import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
 import { listThreads, type Thread } from '#shared/record/threads.ts'
 import type { Reader } from '#shared/record/visibility.ts'
@@ -37,12 +37,13 @@ export async function loadText(
   { printsComments = true }: Options = {},
 ): Promise<StoredPlan> {
   const { entries, threads, consultation } = stateFor(await readRecordState(store, id), reader)
-  const names = new Map<UserId, string>()
   const mentioned = listThreads(threads)
     .flatMap((thread) => [thread, ...thread.replies])
     .flatMap(({ mentions = [] }) => mentions)
-  for (const user of [...[...entries.values()].map(({ author }) => author), ...mentioned])
-    if (!names.has(user)) names.set(user, await store.members.nameOf(user))
+  const names = await store.members.namesOf([
+    ...[...entries.values()].map(({ author }) => author),
+    ...mentioned,
+  ])
   const frozen = await loadFrozen(store, id)
   const updates = updatesOf(await store.texts.stored(id))
   const patches = await loadPatches(store, id, printsComments ? listThreads(threads) : [])

@@ -1,9 +1,7 @@
 /** What devices have said about lost events. It is kept in the committee's journal, so backups and archives have it. */
 import type { CommitteeId, EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { erasableContentOf, type ErasableItem, type ErasableVersion } from '#shared/record/erasable.ts'
-import { StampedCommitteeEvent } from '#shared/record/events.ts'
 import type { LostSummary } from '#shared/record/lostSummary.ts'
-import { committeeScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 
 export type LostEventOffer = LostSummary & {
@@ -21,19 +19,19 @@ export const speaksFor = (
 
 /** Whether devices can hold events that the server has lost. A recovery ends with an import. */
 export const mayHaveLost = async ({ meta, journal }: Store, committee: CommitteeId): Promise<boolean> =>
-  (await meta.wasRestored()) || (await journal.all(committeeScope(committee), ['imported'])).length > 0
+  (await meta.wasRestored()) || (await journal.audited(committee, ['imported'])).length > 0
 
 /** Oldest first. A review covers the offers before it. */
 export async function readOffers(store: Store, committee: CommitteeId): Promise<LostEventOffer[]> {
-  const rows = await store.journal.all(committeeScope(committee), ['events-lost', 'lost-events-reviewed'])
+  const rows = await store.journal.audited(committee, ['events-lost', 'lost-events-reviewed'])
   const chairs = (await store.members.list(committee)).filter(({ role }) => role === 'chair')
   const offers: LostEventOffer[] = []
-  for (const { author, body } of StampedCommitteeEvent.array().parse(rows)) {
+  for (const { author, body } of rows) {
     const isByChair = chairs.some(({ id }) => id === author)
-    if (body?.kind === 'events-lost')
+    if (body.kind === 'events-lost')
       for (const event of body.events)
         offers.push({ ...event, plan: body.plan, heldBy: author, isByChair, isReviewed: false })
-    if (body?.kind !== 'lost-events-reviewed') continue
+    if (body.kind !== 'lost-events-reviewed') continue
     const ids = new Set<EventId>(body.events)
     for (const offer of offers) offer.isReviewed ||= offer.plan === body.plan && ids.has(offer.id)
   }

@@ -1,12 +1,10 @@
 import type { CommitteeId, UserId } from '#shared/plan/ids.ts'
-import { CommitteeEventBody } from '#shared/record/events.ts'
 import { MAX_TOKEN_NAME_LENGTH } from '#shared/record/programs.ts'
 import type { Role } from '#shared/record/roles.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { NewApiToken } from '../../store/people/apiTokens.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { tokenSession } from '../../store/people/tokenSession.ts'
-import { committeeScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 import { findByName, requireName } from './names.ts'
 
@@ -55,11 +53,9 @@ export function revokeApiToken(store: Store, id: string, at: number, by?: UserId
 /** Revokes the tokens that `user` made on the screen, and so may still hold. Returns the ids of their sessions. */
 export async function revokeTokensOf(store: Store, by: Session, user: UserId, at: number): Promise<string[]> {
   const ended: string[] = []
-  for (const { body } of await store.journal.all(committeeScope(by.committee), ['token-made'])) {
-    const event = CommitteeEventBody.safeParse(body).data
-    if (event?.kind !== 'token-made' || event.by !== user) continue
-    if (await revokeApiToken(store, event.token, at, by.user)) ended.push(tokenSession(event.token))
-  }
+  for (const { body } of await store.journal.audited(by.committee, ['token-made']))
+    if (body.by === user && (await revokeApiToken(store, body.token, at, by.user)))
+      ended.push(tokenSession(body.token))
   return ended
 }
 

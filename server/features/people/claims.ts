@@ -1,20 +1,15 @@
 /** Whether an invitation is enough to take a name on the roster, or the chair must confirm who it is (RULES H7). */
 import type { CommitteeId, UserId } from '#shared/plan/ids.ts'
-import { CommitteeEventBody } from '#shared/record/events.ts'
 import { isBelow, type Role } from '#shared/record/roles.ts'
 import { accessReason, seesAllPlans } from '#shared/record/visibility.ts'
 import type { Invite } from '../../store/people/invites.ts'
-import { committeeScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 import { openRoundParticipants } from '../plans/sharing.ts'
 
 /** The role that the chair gave each name. A claim overwrites it in the members' table, but not in the journal. */
 export async function rosterRoles(store: Store, committee: CommitteeId): Promise<(user: UserId) => Role> {
-  const roles = new Map<UserId, Role>()
-  for (const { body } of await store.journal.all(committeeScope(committee), ['role'])) {
-    const event = CommitteeEventBody.safeParse(body).data
-    if (event?.kind === 'role') roles.set(event.user, event.role)
-  }
+  const events = await store.journal.audited(committee, ['role'])
+  const roles = new Map(events.map(({ body }) => [body.user, body.role]))
   return (user) => roles.get(user) ?? 'reader'
 }
 

@@ -1,17 +1,13 @@
 import type { CommitteeId, InviteId, UserId } from '#shared/plan/ids.ts'
-import { CommitteeEventBody } from '#shared/record/events.ts'
 import type { ListedInvite } from '#shared/wire/routes/invites.ts'
-import { committeeScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 
 /** The invitation by which each person last joined, in the order of joining. */
 async function invitesByJoiner(store: Store, committee: CommitteeId): Promise<Map<UserId, InviteId | null>> {
   const invites = new Map<UserId, InviteId | null>()
-  for (const { body } of await store.journal.all(committeeScope(committee), ['joined'])) {
-    const event = CommitteeEventBody.safeParse(body).data
-    if (event?.kind !== 'joined') continue
-    invites.delete(event.user)
-    invites.set(event.user, event.invite)
+  for (const { body } of await store.journal.audited(committee, ['joined'])) {
+    invites.delete(body.user)
+    invites.set(body.user, body.invite)
   }
   return invites
 }

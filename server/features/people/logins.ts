@@ -35,6 +35,13 @@ export const createDeviceLink = (services: Services, by: Session): Promise<Login
     issueLoginLink(services.store, caller, caller.user, DEVICE_LINK_MS, at),
   )
 
+/** Ends what lets somebody in besides their sessions, because a device that had one may have made it. */
+export async function revokeLinksOf(store: Store, user: UserId): Promise<void> {
+  await store.loginLinks.removeAll(user)
+  await store.calendarFeeds.removeAll(user)
+  await store.joinRequests.cancelApprovals(user)
+}
+
 /** A link for a member who lost their devices. Also returns the sessions ended by `endOthers`. */
 export function createRecoveryLink(
   services: Services,
@@ -47,11 +54,7 @@ export function createRecoveryLink(
     const member = await store.members.find(caller.committee, user)
     // An unclaimed name needs an invitation, which sets the role.
     if (member === null || member.joinedAt === null) throw new ApiError('not-found')
-    if (endOthers) {
-      await store.loginLinks.removeAll(user)
-      await store.calendarFeeds.removeAll(user)
-      await store.joinRequests.cancelApprovals(user)
-    }
+    if (endOthers) await revokeLinksOf(store, user)
     const link = await issueLoginLink(store, caller, user, RECOVERY_LINK_MS, at)
     return { link, ended: endOthers ? await store.sessions.endAll(user) : [] }
   })

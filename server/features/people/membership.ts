@@ -11,6 +11,8 @@ import { revokeTokensOf } from './apiTokens.ts'
 import { actAs, type Services } from './authorize.ts'
 import { rosterRoles } from './claims.ts'
 import { revokeOpenInvites } from './invitations.ts'
+import { isJoinedChair } from './chairs.ts'
+import { revokeLinksOf } from './logins.ts'
 import { isSameName } from './names.ts'
 
 async function requireMember(store: Store, { committee }: Session, user: UserId): Promise<MemberRow> {
@@ -22,7 +24,7 @@ async function requireMember(store: Store, { committee }: Session, user: UserId)
 /** A committee always has a chair who has joined (RULES H4). */
 async function requireOtherChair(store: Store, { committee }: Session, user: UserId): Promise<void> {
   const members = await store.members.list(committee)
-  if (!members.some(({ id, role, joinedAt }) => role === 'chair' && joinedAt !== null && id !== user))
+  if (!members.some((member) => isJoinedChair(member) && member.id !== user))
     throw new ApiError('not-allowed')
 }
 
@@ -36,9 +38,7 @@ export async function deactivate(
   await store.members.remove(by.committee, user, at)
   await store.journal.audit(by, at, { kind: 'removed', user })
   await recordDeparture({ store, relay, plugins, caller: by, at }, user)
-  await store.loginLinks.removeAll(user)
-  await store.joinRequests.cancelApprovals(user)
-  await store.calendarFeeds.removeAll(user)
+  await revokeLinksOf(store, user)
   await store.shares.removeUser(user)
   return [...(await store.sessions.idsOf(user)), ...(await revokeTokensOf(store, by, user, at))]
 }

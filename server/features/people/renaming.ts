@@ -2,12 +2,10 @@
 import type { CommitteeId, UserId } from '#shared/plan/ids.ts'
 import { type FormerName, nameDuring } from '#shared/record/adoption/formerNames.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
-import { StampedCommitteeEvent } from '#shared/record/events.ts'
 import { mayChangeRole } from '#shared/record/permissions.ts'
 import type { KnownMember, MemberRow } from '#shared/wire/api.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { Session } from '../../store/people/sessions.ts'
-import { committeeScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 import { actAs, type Services } from './authorize.ts'
 import { isSameName } from './names.ts'
@@ -31,18 +29,10 @@ export async function withFormerNames(
   committee: CommitteeId,
   members: readonly MemberRow[],
 ): Promise<KnownMember[]> {
-  const events = await store.journal.all(committeeScope(committee), [
-    'founded',
-    'joined',
-    'listed',
-    'renamed',
-  ])
-  const namings = StampedCommitteeEvent.array()
-    .parse(events)
-    .flatMap(({ author, body }) => {
-      if (body?.kind === 'founded') return { user: author, name: body.chair }
-      return body && 'user' in body && 'name' in body ? body : []
-    })
+  const events = await store.journal.audited(committee, ['founded', 'joined', 'listed', 'renamed'])
+  const namings = events.map(({ author, body }) =>
+    body.kind === 'founded' ? { user: author, name: body.chair } : body,
+  )
   const byUser = Map.groupBy(namings, ({ user }) => user)
   return members.map((member) => {
     const names = new Set(byUser.get(member.id)?.map(({ name }) => name))
@@ -77,10 +67,8 @@ export const renameCommittee = (services: Services, by: Session, name: string): 
 
 /** Oldest first. */
 export async function formerNames(store: Store, committee: CommitteeId): Promise<FormerName[]> {
-  const events = await store.journal.all(committeeScope(committee), ['committee-renamed'])
-  return StampedCommitteeEvent.array()
-    .parse(events)
-    .flatMap(({ at, body }) => (body?.kind === 'committee-renamed' ? { name: body.before, until: at } : []))
+  const events = await store.journal.audited(committee, ['committee-renamed'])
+  return events.map(({ at, body }) => ({ name: body.before, until: at }))
 }
 
 export const committeeNameDuring = async (

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto'
-import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { maySeeHistory } from '#shared/record/permissions.ts'
 import type { ChangeAuthors, TraceBody, TracedChange } from '#shared/wire/history.ts'
 import { ApiError, malformed } from '../../lib/apiError.ts'
@@ -115,9 +115,8 @@ export class ChangeAuthorFinder {
   }
 
   private async named(blames: readonly Blame[]): Promise<ChangeAuthors[]> {
-    const names = new Map<UserId, string>()
-    for (const id of blames.flatMap((blame) => Object.values(blame).flat()))
-      if (id !== null && !names.has(id)) names.set(id, await this.store.members.nameOf(id))
+    const users = blames.flatMap((blame) => Object.values(blame).flat())
+    const names = await this.store.members.namesOf(users.filter((id) => id !== null))
     const named = (ids: Blame['deleted']): ChangeAuthors['deleted'] =>
       ids.map((id) => id && { id, name: names.get(id) ?? '' })
     return blames.map(({ deleted, wrote, moved }) => ({

@@ -33,9 +33,7 @@ export async function listDeletions(
     const chunks = await log.read({ plan, user, head }, chunkStart(Math.max(0, since - CHUNK_UPDATES)))
     const found = await runJob('findDeletions', { plan, user }, () => ({ ...query, since, chunks }))
     if (since > earliest && !isEnough(found, query)) continue
-    const names = new Map<UserId, string>()
-    for (const { author } of found)
-      if (!names.has(author)) names.set(author, await store.members.nameOf(author))
+    const names = await store.members.namesOf(found.map(({ author }) => author))
     return found.map((deletion) => ({ ...deletion, author: names.get(deletion.author) ?? '' }))
   }
 }

@@ -11,26 +11,21 @@ import { actOnPlan } from './access.ts'
 
 /** A plan's versions with their authors' names, newest first. */
 export async function listVersions(store: Store, plan: PlanId): Promise<VersionRow[]> {
-  const names = new Map<UserId, string>()
-  const nameOf = async (user: UserId): Promise<string> => {
-    const name = names.get(user) ?? (await store.members.nameOf(user))
-    names.set(user, name)
-    return name
-  }
   const versions = await store.versions.list(plan)
-  const rows: VersionRow[] = []
-  for (const [index, { upto, kind, name, author, writers, at }] of versions.entries()) {
-    const users = writers ?? (await store.log.writers(plan, versions[index + 1]?.upto ?? 0, upto))
-    rows.push({
-      seq: upto,
-      kind,
-      name,
-      author: author === null ? null : await nameOf(author),
-      writers: await Promise.all(users.map(nameOf)),
-      at,
-    })
-  }
-  return rows
+  for (const [index, version] of versions.entries())
+    version.writers ??= await store.log.writers(plan, versions[index + 1]?.upto ?? 0, version.upto)
+  const names = await store.members.namesOf(
+    versions.flatMap(({ author, writers }) => [author ?? [], writers ?? []].flat()),
+  )
+  const nameOf = (user: UserId): string => names.get(user) ?? ''
+  return versions.map(({ upto, kind, name, author, writers, at }) => ({
+    seq: upto,
+    kind,
+    name,
+    author: author && nameOf(author),
+    writers: (writers ?? []).map(nameOf),
+    at,
+  }))
 }
 
 /** A listed version, or else any earlier text of the log, under the name of whoever changed it next. */

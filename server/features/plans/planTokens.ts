@@ -49,8 +49,6 @@ export async function programsIn(
     ...[...conflicts.values()].flatMap(({ theirsBy }) => theirsBy),
   ])
   for (const { id } of members) others.delete(id)
-  const named = await Promise.all(
-    [...others].map(async (id) => ({ id, name: await store.members.nameOf(id) })),
-  )
+  const named = Array.from(await store.members.namesOf(others), ([id, name]) => ({ id, name }))
   return named.filter(({ name }) => isProgramName(name))
 }

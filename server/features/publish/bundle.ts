@@ -42,14 +42,14 @@ export async function createBundle(
   const events = journal.map((event) =>
     lost.has(event.seq) ? { ...event, withheld: 'writers' as const } : eventFor(state, RECIPIENT, event),
   )
-  const authors = [...new Set(events.map(({ author }) => author))]
+  const names = await store.members.namesOf(events.map(({ author }) => author))
   const header: BundleHeader = {
     format: BUNDLE_FORMAT,
     version: LATEST_VERSION,
     plan: plan.id,
     fingerprint: seal.fingerprint,
     committee: await committeeNameDuring(store, plan.committee, frozen.round),
-    people: await Promise.all(authors.map(async (id) => ({ id, name: await store.members.nameOf(id) }))),
+    people: Array.from(names, ([id, name]) => ({ id, name })),
   }
   const text = parseFrozen(frozen.canonical)
   const images = imageFiles(text.document.blocks)

@@ -4,7 +4,6 @@ import type { Deps } from '../../features/deps.ts'
 import { consultationToken, consultationUrl } from '../../features/people/consultationLink.ts'
 import { createInvite, revokeInvite } from '../../features/people/invitations.ts'
 import { listInvites } from '../../features/people/listInvites.ts'
-import { parseRequestPart } from './body.ts'
 import { apiRouter } from './router.ts'
 
 /** Creating, listing and revoking invitations. Only a consultation's link can be shown again. */
@@ -22,11 +21,6 @@ export function inviteRoutes(deps: Deps): Hono {
     link: consultationUrl(deps.url(), plan.id, await consultationToken(deps, by, plan.id)),
   }))
 
-  // On this route a malformed id is 'not-found' even before authentication.
-  routes.delete(inviteApi.revoke.path, (c, next) => {
-    parseRequestPart(inviteApi.revoke.params, c.req.param(), 'path')
-    return next()
-  })
   handle(inviteApi.revoke, async ({ by, params }) => {
     await revokeInvite(deps, by, params().invite)
     return {}

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { setTimeout as delay } from 'node:timers/promises'
 import { z } from 'zod'
-import { CliError, command, type Given, withData } from '../../cli/command.ts'
+import { CliError, command, type Given, withNewData } from '../../cli/command.ts'
 import { confirms } from '../../cli/confirms.ts'
 import { errorMessage } from '../../lib/errors.ts'
 import { tr } from '../../lib/locale.ts'
@@ -164,7 +164,7 @@ async function installAt(given: string, values: Values): Promise<void> {
     )
   if (!(await perform(installSteps(site, program, arrival), notes, values))) return
   await waitForHttps(site, seconds)
-  const links = await withData(config, (store) => chairLinks(store, url, arrival !== null))
+  const links = await withNewData(config, (store) => chairLinks(store, url, arrival !== null))
   const places = [
     ...noBackupNotice(config),
     ...(dailyBackupsKept(config) > 0

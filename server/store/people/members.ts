@@ -55,6 +55,12 @@ export class Members extends Repository {
     return row?.name ?? ''
   }
 
+  async namesOf(users: Iterable<UserId>): Promise<Map<UserId, string>> {
+    const names = new Map<UserId, string>()
+    for (const user of new Set(users)) names.set(user, await this.nameOf(user))
+    return names
+  }
+
   /** Marks a listed or removed member as joined. */
   activate(committee: CommitteeId, user: UserId, role: Role, at: number): Promise<void> {
     return this.update(committee, user, { role, joined_at: at, removed_at: null })

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { sql } from 'kysely'
 import { z } from 'zod'
 import { type CommitteeId, EventId, PlanId, UserId } from '#shared/plan/ids.ts'
-import type { CommitteeEventBody } from '#shared/record/events.ts'
+import { type CommitteeEventBody, StampedCommitteeEvent } from '#shared/record/events.ts'
 import { firstBroken, firstUnexplained, stamp, type Stamped } from '#shared/record/journal.ts'
 import { Recovered } from '#shared/record/recovered.ts'
 import { at as itemAt } from '#shared/text/merge/node.ts'
@@ -31,6 +31,10 @@ const JournalRow = z.object({
   hash: z.string(),
 })
 export type JournalRow = z.infer<typeof JournalRow>
+
+export type AuditEvent<Kind extends CommitteeEventBody['kind']> = StampedCommitteeEvent & {
+  body: CommitteeEventBody & { kind: Kind }
+}
 
 type NewRow = { id: EventId; author: UserId; at: number; body: unknown }
 
@@ -193,6 +197,15 @@ export class JournalStore extends Repository {
       at,
       body,
     })
+  }
+
+  /** A committee's events of these kinds, in order. An erased one has no kind. */
+  async audited<Kind extends CommitteeEventBody['kind']>(
+    committee: CommitteeId,
+    kinds: readonly Kind[],
+  ): Promise<AuditEvent<Kind>[]> {
+    const rows = await this.all(committeeScope(committee), kinds)
+    return StampedCommitteeEvent.array().parse(rows) as AuditEvent<Kind>[]
   }
 
   /** Erases an event's payload and salt; the chain stays valid (RULES J5). Checkpoint after the commit. */

@@ -1,5 +1,5 @@
 import type { CommitteeId } from '#shared/plan/ids.ts'
-import { StampedCommitteeEvent, StampedPlanEvent } from '#shared/record/events.ts'
+import { StampedPlanEvent } from '#shared/record/events.ts'
 import { replay } from '#shared/record/reduce.ts'
 import { reduceRoster } from '#shared/record/roster.ts'
 import type { Database } from '../database.ts'
@@ -13,9 +13,7 @@ async function verifyMembers(
   journal: JournalStore,
   committee: CommitteeId,
 ): Promise<Corruption | null> {
-  const roster = reduceRoster(
-    StampedCommitteeEvent.array().parse(await journal.all(committeeScope(committee))),
-  )
+  const roster = reduceRoster(await journal.all(committeeScope(committee)))
   const rows = await query
     .selectFrom('members')
     .leftJoin('users', 'id', 'user')

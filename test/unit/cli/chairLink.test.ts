@@ -46,7 +46,7 @@ test('[H6] chair-link prints a single-use login link for the chair', async () =>
   expect((await new Visitor(app).send('POST', '/login', { token })).said).toBe('404 link-invalid')
 })
 
-test("with several chairs a name is required; --end-others ends that chair's sessions", async () => {
+test("with several chairs a name is required; --end-others ends that chair's sessions and links", async () => {
   const app = new TestApp()
   const { chair, member } = await app.committee()
   await chair.send('PATCH', `/members/${(await member.me()).user.id}`, { role: 'chair' })
@@ -55,7 +55,9 @@ test("with several chairs a name is required; --end-others ends that chair's ses
     output: expect.stringContaining('王敏'),
   })
   expect((await run('--data', app.folder, '某人')).status).toBe(1)
+  const { token } = await run('--data', app.folder, '李文')
   expect((await run('--data', app.folder, '李文', '--end-others')).token).toHaveLength(22)
+  expect((await new Visitor(app).send('POST', '/login', { token })).said).toBe('404 link-invalid')
   expect((await member.send('GET', '/me')).said).toBe('401 signed-out')
   expect((await chair.send('GET', '/me')).status).toBe(200)
 })

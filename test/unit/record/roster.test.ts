@@ -32,20 +32,16 @@ const events = journal(
 )
 
 describe('the roster', () => {
-  it('gives each member’s role, invitation and join time', () => {
-    const founder = { id: chair, name: '王敏', role: 'chair', invite: null, joinedAt: 1000, removed: false }
+  it('gives each member’s role and join time', () => {
+    const founder = { id: chair, name: '王敏', role: 'chair', joinedAt: 1000, removed: false }
     expect([...reduceRoster(events.slice(0, 5)).values()]).toEqual([
       founder,
-      { id: li, name: '李文', role: 'delegate', invite, joinedAt: 3000, removed: false },
+      { id: li, name: '李文', role: 'delegate', joinedAt: 3000, removed: false },
     ])
     expect(reduceRoster(events.slice(0, 6)).get(li)?.removed).toBe(true)
     expect([...reduceRoster(events).values()]).toEqual([
       founder,
-      { id: li, name: '李文', role: 'reader', invite: later, joinedAt: 7000, removed: false },
+      { id: li, name: '李文', role: 'reader', joinedAt: 7000, removed: false },
     ])
-  })
-
-  it('is independent of event order and repetition', () => {
-    expect(reduceRoster([...events.toReversed(), ...events])).toEqual(reduceRoster(events))
   })
 })

@@ -1,15 +1,13 @@
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
 import { createSample, fitsOnePlan, SampleStage } from './sample.ts'
 import { tr } from '../../../lib/locale.ts'
-import { command, withData, CliError } from '../../../cli/command.ts'
-import { openPlans, UnreadablePlanError } from '../../../cli/read.ts'
+import { command, withNewData, CliError } from '../../../cli/command.ts'
+import { openPlans } from '../../../cli/read.ts'
 import type { ServerPlugin } from '../../types.ts'
 
 /** As an import reads it: without a web page's clutter, and of a collection the first plan. Throws CliError. */
 export async function readOwn(file: string): Promise<PlanContent> {
-  const { plans } = await openPlans(file).catch((cause: unknown) => {
-    throw cause instanceof UnreadablePlanError ? new CliError(cause.message) : cause
-  })
+  const { plans } = await openPlans(file)
   const content = plans.find(({ plan }) => plan.sections.length + plan.monthly.length > 0) ?? plans[0]
   if (!content.blocks.some(({ text }) => text.trim() !== ''))
     throw new CliError(tr(`${file} 里没有文字。`, `${file} contains no text.`))
@@ -39,7 +37,7 @@ export const sample = (plugins: readonly ServerPlugin[]): ReturnType<typeof comm
       // Before the data folder is made, so that a bad file leaves nothing behind.
       const own = values.from === undefined ? undefined : await readOwn(values.from)
       const data = config.databaseUrl === null ? config.data : 'DATABASE_URL'
-      return withData(config, async (store) => {
+      return withNewData(config, async (store) => {
         if (await store.committees.exist())
           throw new CliError(
             tr(

@@ -1,22 +1,15 @@
-import { PlanId } from '#shared/plan/ids.ts'
 import { OPERATOR_VIEWER } from '../../../features/export/viewer.ts'
 import { loadBinder, streamBinder } from '../export/binder.ts'
 import { ApiError } from '../../../lib/apiError.ts'
 import { localDate } from '../../../lib/localDate.ts'
 import { tr } from '../../../lib/locale.ts'
-import { addressOf, command, needData, withData, CliError } from '../../../cli/command.ts'
+import { addressOf, command, withPlan, CliError } from '../../../cli/command.ts'
 import { streamOutput } from '../../../cli/output.ts'
 import { runBinderJob } from '../export/jobs.ts'
 
 /** `binder PLAN [-o FILE]`: prints the path written. */
-export const binder = command({ out: { type: 'string', short: 'o' } }, ({ config, values, positionals }) => {
-  const id = PlanId.safeParse(positionals[0]).data
-  if (id === undefined || positionals.length > 1)
-    throw new CliError(tr('请给出一份计划的 ID。', 'Name one plan ID.'), 2)
-  needData(config)
-  return withData(config, async (store) => {
-    if ((await store.plans.find(id)) === null)
-      throw new CliError(tr(`没有这份计划：${id}`, `No such plan: ${id}`))
+export const binder = command({ out: { type: 'string', short: 'o' } }, ({ config, values, positionals }) =>
+  withPlan(config, positionals, async (store, { id }) => {
     const address = await addressOf(store, config)
     const server = { store, now: Date.now, url: () => address }
     const job = await loadBinder(server, id, OPERATOR_VIEWER, { today: localDate(new Date()) }).catch(
@@ -28,5 +21,5 @@ export const binder = command({ out: { type: 'string', short: 'o' } }, ({ config
     const { name, bytes } = await runBinderJob(job)
     await streamOutput(values.out, name, streamBinder(store, bytes))
     return 0
-  })
-})
+  }),
+)

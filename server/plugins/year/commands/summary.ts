@@ -1,5 +1,4 @@
 import { writeMarkdown } from '#shared/documents/export/markdown.ts'
-import { PlanId } from '#shared/plan/ids.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'
 import { MAX_ANSWER_LENGTH, MAX_HIGHLIGHTS, SummaryAnswers } from '#shared/record/summaryAnswers.ts'
@@ -7,7 +6,7 @@ import { frontOf } from '#shared/text/fromDoc.ts'
 import { draftSummaryDoc } from '../progress/summary.ts'
 import { localDate } from '../../../lib/localDate.ts'
 import { tr } from '../../../lib/locale.ts'
-import { command, needData, withData, CliError } from '../../../cli/command.ts'
+import { command, withPlan, CliError } from '../../../cli/command.ts'
 
 const LINES = { type: 'string', multiple: true } as const
 const OPTIONS = {
@@ -37,13 +36,7 @@ export const summaryCommand = command(OPTIONS, ({ config, values, positionals })
       ),
       2,
     )
-  const id = PlanId.safeParse(positionals[0]).data
-  if (id === undefined || positionals.length > 1)
-    throw new CliError(tr('请给出一份计划的 ID。', 'Name one plan ID.'), 2)
-  needData(config)
-  return withData(config, async (store) => {
-    if ((await store.plans.find(id)) === null)
-      throw new CliError(tr(`没有这份计划：${id}`, `No such plan: ${id}`))
+  return withPlan(config, positionals, async (store, { id }) => {
     const doc = await draftSummaryDoc(
       store,
       id,
