@@ -2,7 +2,8 @@ import { DEFAULT_LIMITS, type Limits } from '../lib/limits.ts'
 import { Baselines } from './adoption/baselines.ts'
 import { FrozenTexts } from './adoption/frozenTexts.ts'
 import { SyncTimes } from './adoption/syncTimes.ts'
-import type { Database, LockScope, Maintenance } from './database.ts'
+import type { Database, LockScope } from './database.ts'
+import { Repository } from './repository.ts'
 import { FederationInvites } from './federation/federationInvites.ts'
 import { Federations } from './federation/federations.ts'
 import { Submissions } from './federation/submissions.ts'
@@ -35,85 +36,50 @@ import { Plans } from './text/plans.ts'
 import { PlanSummaries } from './text/planSummaries.ts'
 import { Texts } from './text/texts.ts'
 import type { TextStore } from './text/textStore.ts'
-import type { UpdateLog } from './text/updateLog.ts'
 import type { Verification } from './verify/types.ts'
 
 /** All repositories over one database. See docs/develop/server.md. */
-export class Store {
-  readonly meta: InstallationMeta
-  readonly committees: Committees
-  readonly federationInvites: FederationInvites
-  readonly federations: Federations
-  readonly submissions: Submissions
-  readonly members: Members
-  readonly moves: ServerMoves
-  readonly sessions: Sessions
-  readonly devices: Devices
-  readonly shares: Shares
-  readonly invites: Invites
-  readonly joinRequests: JoinRequests
-  readonly startLinks: StartLinks
-  readonly loginLinks: LoginLinks
-  readonly openLinks: OpenLinks
-  readonly apiTokens: ApiTokens
-  readonly calendarFeeds: CalendarFeeds
-  readonly permissions: Permissions
-  readonly plans: Plans
-  readonly planSummaries: PlanSummaries
-  readonly log: UpdateLog
-  readonly texts: Texts
+export class Store extends Repository {
+  readonly maintenance = this.db.maintenance
+  readonly meta = new InstallationMeta(this.db)
+  readonly committees = new Committees(this.db)
+  readonly federationInvites = new FederationInvites(this.db)
+  readonly federations = new Federations(this.db)
+  readonly submissions = new Submissions(this.db)
+  readonly members = new Members(this.db)
+  readonly moves = new ServerMoves(this.db)
+  readonly sessions = new Sessions(this.db)
+  readonly devices = new Devices(this.db)
+  readonly shares = new Shares(this.db)
+  readonly invites = new Invites(this.db)
+  readonly joinRequests = new JoinRequests(this.db)
+  readonly startLinks = new StartLinks(this.db)
+  readonly loginLinks = new LoginLinks(this.db)
+  readonly openLinks = new OpenLinks(this.db)
+  readonly apiTokens = new ApiTokens(this.db)
+  readonly calendarFeeds = new CalendarFeeds(this.db)
+  readonly permissions = new Permissions(this.db)
+  readonly journal = new JournalStore(this.db)
+  readonly frozenTexts = new FrozenTexts(this.db)
+  readonly baselines = new Baselines(this.db)
+  readonly syncTimes = new SyncTimes(this.db)
+  readonly files = new Files(this.db)
+  readonly templates = new Templates(this.db)
+  readonly robots = new Robots(this.db)
+  readonly robotOutbox = new RobotOutbox(this.db)
+  readonly log = openLog(this.db)
+  readonly plans = new Plans(this.db, this.log)
+  readonly planSummaries = new PlanSummaries(this.db)
+  readonly versions = new VersionStore(this.db, this.log)
+  readonly autoVersions = new AutoVersions(this.log, this.versions)
+  readonly texts = new Texts(this.db, this.log, this.versions)
   readonly clientIds: ClientIds
-  readonly versions: VersionStore
-  readonly autoVersions: AutoVersions
-  readonly journal: JournalStore
-  readonly frozenTexts: FrozenTexts
-  readonly baselines: Baselines
-  readonly syncTimes: SyncTimes
-  readonly files: Files
-  readonly templates: Templates
-  readonly robots: Robots
-  readonly robotOutbox: RobotOutbox
   /** The relay's view. It sees committed data only, so a transaction must never await it. */
   readonly forRelay: TextStore
-  readonly maintenance: Maintenance
-  private readonly db: Database
 
   constructor(db: Database, limits: Limits = DEFAULT_LIMITS) {
-    this.db = db
-    this.maintenance = db.maintenance
-    this.meta = new InstallationMeta(db)
-    this.committees = new Committees(db)
-    this.federationInvites = new FederationInvites(db)
-    this.federations = new Federations(db)
-    this.submissions = new Submissions(db)
-    this.members = new Members(db)
-    this.moves = new ServerMoves(db)
-    this.sessions = new Sessions(db)
-    this.devices = new Devices(db)
-    this.shares = new Shares(db)
-    this.invites = new Invites(db)
-    this.joinRequests = new JoinRequests(db)
-    this.startLinks = new StartLinks(db)
-    this.loginLinks = new LoginLinks(db)
-    this.openLinks = new OpenLinks(db)
-    this.apiTokens = new ApiTokens(db)
-    this.calendarFeeds = new CalendarFeeds(db)
-    this.permissions = new Permissions(db)
-    this.journal = new JournalStore(db)
-    this.frozenTexts = new FrozenTexts(db)
-    this.baselines = new Baselines(db)
-    this.syncTimes = new SyncTimes(db)
-    this.files = new Files(db)
-    this.templates = new Templates(db)
-    this.robots = new Robots(db)
-    this.robotOutbox = new RobotOutbox(db)
-    this.log = openLog(db)
-    this.plans = new Plans(db, this.log)
-    this.planSummaries = new PlanSummaries(db)
+    super(db)
     this.clientIds = new ClientIds(db, limits)
-    this.versions = new VersionStore(db, this.log)
-    this.autoVersions = new AutoVersions(this.log, this.versions)
-    this.texts = new Texts(db, this.log, this.versions)
     const appender = new Appender(db, this)
     // Detached, because a relay timer started during a transaction inherits its async context.
     this.forRelay = {

@@ -4,7 +4,7 @@ import { EventId, UserId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { Conflict, MAX_CLIENTS } from '#shared/text/merge/merging/conflict.ts'
 import { mayWrite } from './permissions.ts'
-import { checkPermission, type Subject } from './subject.ts'
+import { checkPermission, type KindRules, type Subject } from './subject.ts'
 
 /** Which version of a conflict wins: the later one (`ours`), or the one in the text. */
 export const ConflictChoice = z.enum(['ours', 'theirs'])
@@ -30,6 +30,15 @@ export type OpenConflict = Conflict & {
   theirsBy: readonly UserId[]
 }
 
+/** For an event that follows an edit of the text about a conflict. A repeat is accepted, since its edit is in the text. */
+export const ABOUT_CONFLICT: KindRules<{ event: EventId }> = {
+  decide: (state, { role, body }) =>
+    state.entries.get(body.event)?.kind === 'conflict-opened'
+      ? checkPermission(state.stage, (stage) => mayWrite(role, stage))
+      : 'not-found',
+  waitsForText: true,
+}
+
 /** The undecided conflicts, oldest first. A decision moves one to `decidedConflicts`. */
 export const conflicts: Subject<ReadonlyMap<EventId, OpenConflict>, typeof ConflictEvent> = {
   schema: ConflictEvent,
@@ -39,14 +48,7 @@ export const conflicts: Subject<ReadonlyMap<EventId, OpenConflict>, typeof Confl
       decide: (state, { role }) => checkPermission(state.stage, (stage) => mayWrite(role, stage)),
       keepIfRefused: true,
     },
-    'conflict-decided': {
-      // A second decision is accepted too: its edit, made offline or concurrently, is already in the text.
-      decide: (state, { role, body }) =>
-        state.entries.get(body.event)?.kind === 'conflict-opened'
-          ? checkPermission(state.stage, (stage) => mayWrite(role, stage))
-          : 'not-found',
-      waitsForText: true,
-    },
+    'conflict-decided': ABOUT_CONFLICT,
   },
   reduce(state, { id, author, at, body }) {
     if (body?.kind === 'conflict-opened')

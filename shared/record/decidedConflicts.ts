@@ -1,8 +1,7 @@
 import { z } from 'zod'
 import { EventId } from '#shared/plan/ids.ts'
-import type { OpenConflict } from './conflicts.ts'
-import { mayWrite } from './permissions.ts'
-import { checkPermission, type Subject } from './subject.ts'
+import { ABOUT_CONFLICT, type OpenConflict } from './conflicts.ts'
+import type { Subject } from './subject.ts'
 
 const Reopened = z.object({ kind: z.literal('conflict-reopened'), event: EventId })
 
@@ -10,15 +9,7 @@ const Reopened = z.object({ kind: z.literal('conflict-reopened'), event: EventId
 export const decidedConflicts: Subject<ReadonlyMap<EventId, OpenConflict>, typeof Reopened> = {
   schema: Reopened,
   initial: new Map(),
-  kinds: {
-    'conflict-reopened': {
-      decide: (state, { role, body }) =>
-        state.entries.get(body.event)?.kind === 'conflict-opened'
-          ? checkPermission(state.stage, (stage) => mayWrite(role, stage))
-          : 'not-found',
-      waitsForText: true,
-    },
-  },
+  kinds: { 'conflict-reopened': ABOUT_CONFLICT },
   reduce({ conflicts, decidedConflicts: decided }, { body }) {
     if (body?.kind !== 'conflict-decided' && body?.kind !== 'conflict-reopened') return
     const [from, to] = body.kind === 'conflict-decided' ? [conflicts, decided] : [decided, conflicts]

@@ -1,6 +1,6 @@
 import type { CommitteeId, UserId } from '#shared/plan/ids.ts'
 import { ERASED_TEXT } from '#shared/record/erasable.ts'
-import { type CommitteeEventBody } from '#shared/record/events.ts'
+import type { CommitteeEventBody } from '#shared/record/events.ts'
 import { mayChangeRole } from '#shared/record/permissions.ts'
 import type { FormerMembers } from '#shared/wire/routes/erasure.ts'
 import { ApiError } from '../../lib/apiError.ts'

@@ -18,8 +18,8 @@ export function createDataFolder(folder: string): void {
 const isBusy = (cause: unknown): boolean =>
   cause instanceof Error && 'errcode' in cause && cause.errcode === SQLITE_BUSY
 
-function tryLock(folder: string, begin: string): (() => void) | null {
-  const lock = new DatabaseSync(join(folder, LOCK))
+function tryLock(file: string, begin: string): (() => void) | null {
+  const lock = new DatabaseSync(file)
   try {
     lock.exec(begin)
     return () => lock.close()
@@ -32,24 +32,19 @@ function tryLock(folder: string, begin: string): (() => void) | null {
 
 /** Held by every connection. Returns the unlock function, or null during a restore. */
 export const lockShared = (folder: string): (() => void) | null =>
-  tryLock(folder, 'BEGIN; SELECT count(*) FROM sqlite_master')
+  tryLock(join(folder, LOCK), 'BEGIN; SELECT count(*) FROM sqlite_master')
 
 /** Held during a restore. Returns the unlock function, or null while the folder is in use. */
-export const lockExclusive = (folder: string): (() => void) | null => tryLock(folder, 'BEGIN EXCLUSIVE')
+export const lockExclusive = (folder: string): (() => void) | null =>
+  tryLock(join(folder, LOCK), 'BEGIN EXCLUSIVE')
 
 /** Returns the unlock function. Throws if another server holds it: their clients would not see each other's edits. */
 export function lockForServer(folder: string): () => void {
   createDataFolder(folder)
-  const lock = new DatabaseSync(join(folder, SERVER))
-  try {
-    lock.exec('BEGIN EXCLUSIVE')
-    return () => lock.close()
-  } catch (cause) {
-    lock.close()
-    if (!isBusy(cause)) throw cause
-    const message = bilingual('服务器正在使用这个文件夹，请先停止它', 'another server is running on it')
-    throw Object.assign(new Error(message, { cause }), { code: 'FOLDER_LOCKED' })
-  }
+  const unlock = tryLock(join(folder, SERVER), 'BEGIN EXCLUSIVE')
+  if (unlock !== null) return unlock
+  const message = bilingual('服务器正在使用这个文件夹，请先停止它', 'another server is running on it')
+  throw Object.assign(new Error(message), { code: 'FOLDER_LOCKED' })
 }
 
 /** Waits for another command that is upgrading the folder. Disposing of the result unlocks. */

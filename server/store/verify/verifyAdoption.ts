@@ -3,11 +3,11 @@ import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
 import { currentRound, type Round, roundsOf, wasAdopted } from '#shared/record/adoption/rounds.ts'
 import { Seal, sealText, transferText } from '#shared/record/adoption/seal.ts'
 import { hasSignedCorrections } from '#shared/record/adoption/verifyCorrections.ts'
-import { CommitteeEventBody, type StampedPlanEvent } from '#shared/record/events.ts'
+import type { StampedPlanEvent } from '#shared/record/events.ts'
 import { isSignedWith, publicKeyOf } from '../adoption/ed25519.ts'
 import type { Database } from '../database.ts'
 import { InstallationMeta } from '../meta.ts'
-import { committeeScope, JournalStore, planScope } from '../record/journal.ts'
+import { JournalStore, planScope } from '../record/journal.ts'
 import { openLog } from '../text/openLog.ts'
 import type { Corruption } from './types.ts'
 
@@ -22,11 +22,10 @@ type Keys = { own: string | null; imported: string[] }
 
 /** This server's private key, and the public keys of the servers that the committee came from. */
 async function readKeys(db: Database, committee: CommitteeId): Promise<Keys> {
-  const events = await new JournalStore(db).all(committeeScope(committee), ['imported'])
-  const bodies = events.map(({ body }) => CommitteeEventBody.parse(body))
+  const events = await new JournalStore(db).audited(committee, ['imported'])
   return {
     own: await new InstallationMeta(db).signingKey(),
-    imported: bodies.flatMap((body) => (body.kind === 'imported' ? body.keys : [])),
+    imported: events.flatMap(({ body }) => body.keys),
   }
 }
 

@@ -9,12 +9,13 @@ import type { Store } from '../../../store/store.ts'
 import type { PlanRecord } from '../../../store/text/plans.ts'
 import { adoptedVersions, upToVersionInForce } from '../../../features/adoption/versions.ts'
 import { knownMembers } from '../../../features/people/renaming.ts'
+import { LruCache } from '../../../lib/lruCache.ts'
 import { readBaseline } from './baselines.ts'
 
 const MAX_CACHED = 64
 
-/** By the signatures of the version in force and of the first one's corrections, and the closing. Least recently used first. */
-const caches = new WeakMap<Store, Map<string, Baseline>>()
+/** By the signatures of the version in force and of the first one's corrections, and the closing. */
+const caches = new WeakMap<Store, LruCache<string, Baseline>>()
 
 /** Whether progress is kept for this document. */
 export const isTracked = (plan: PlanRecord): boolean => isAdopted(plan.stage) && plan.summary === null
@@ -34,13 +35,10 @@ export async function loadBaseline(store: Store, id: PlanId): Promise<Baseline |
   const first = amendments.length > 0 ? await store.frozenTexts.sealOf(root.id) : seal
   const closed = root.stage === 'closed' && (await readRecordState(store, root.id)).progress.closed?.event
   const key = [seal.signature, first?.corrections?.at(-1)?.signature, closed].join()
-  const cache = caches.get(store) ?? new Map<string, Baseline>()
+  const cache = caches.get(store) ?? new LruCache<string, Baseline>(MAX_CACHED)
   caches.set(store, cache)
   const baseline = cache.get(key) ?? (await readBaseline(store, [root, ...amendments]))
-  cache.delete(key)
-  cache.set(key, baseline)
-  const [oldest = ''] = cache.keys()
-  if (cache.size > MAX_CACHED) cache.delete(oldest)
+  cache.set(key, baseline, 1)
   return baseline
 }
 
