@@ -68,20 +68,15 @@ export function Select<Value extends string | number>(props: SelectProps<Value>)
   )
 }
 
-type SelectFieldProps<Value extends string | number> = SelectProps<Value> & { hideLabel?: boolean }
-
 export function SelectField<Value extends string | number>({
   label,
-  hideLabel = false,
   className = '',
   ...select
-}: SelectFieldProps<Value>) {
+}: SelectProps<Value>) {
   const id = useId()
   return (
     <div className={`field ${className}`}>
-      <label htmlFor={id} className={hideLabel ? 'sr-only' : undefined}>
-        {label}
-      </label>
+      <label htmlFor={id}>{label}</label>
       <Select {...select} id={id} label={label} />
     </div>
   )

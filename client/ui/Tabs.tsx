@@ -13,18 +13,13 @@ type TabsProps<Id> = Pick<Base.List.Props, 'aria-label' | 'activateOnFocus'> & {
   tabs: readonly Tab<Id>[]
   value: Id
   onChange: (id: Id) => void
-  /** Added to the tab list. */
-  className?: string
-  /** False keeps the panel itself out of the tab order. */
-  focusablePanel?: boolean
 }
 
 /** Mounts only the selected tab's panel. */
-export function Tabs<Id extends string>(props: TabsProps<Id>) {
-  const { tabs, value, onChange, className = '', focusablePanel = true, ...list } = props
+export function Tabs<Id extends string>({ tabs, value, onChange, ...list }: TabsProps<Id>) {
   return (
     <Base.Root value={value} onValueChange={onChange}>
-      <Base.List {...list} className={`tabs ${className}`}>
+      <Base.List {...list} className="tabs">
         {tabs.map(({ id, label }) => (
           <Base.Tab key={id} value={id}>
             {label}
@@ -34,7 +29,7 @@ export function Tabs<Id extends string>(props: TabsProps<Id>) {
       {tabs.map(
         ({ id, panel, keepMounted = false }) =>
           (id === value || keepMounted) && (
-            <Base.Panel key={id} value={id} keepMounted tabIndex={focusablePanel ? 0 : undefined}>
+            <Base.Panel key={id} value={id} keepMounted tabIndex={0}>
               {panel}
             </Base.Panel>
           ),

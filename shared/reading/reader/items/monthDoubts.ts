@@ -8,27 +8,18 @@ import { NO_MONTHS } from './readerState.ts'
 import { numberRoleAt, scanLine, type ScannedLine } from './monthNumbers.ts'
 
 type Doubt = MonthlyItem['doubt']
-type RenderedLine = { block: Block; text: string; isHeading: boolean }
 
 const STARTS_LIKE_LIST = /^[\d０-９一二三四五六七八九十]{1,2}\s?[、,，]/u
-const NO_LABEL: BlockLabel = { number: '', monthHeading: '' }
 
 /** A block's lines as displayed. Its month heading is on a line of its own, or before its text. */
-function renderBlock(block: Block, { number, monthHeading }: BlockLabel): RenderedLine[] {
+function renderBlock(block: Block, { number, monthHeading }: BlockLabel): string[] {
   const heading = monthHeading.trim()
   const text = `${number}${block.text}`
-  if (heading === '') return [{ block, text, isHeading: false }]
+  if (heading === '') return [text]
   return monthHeading.includes('\n') && monthHeading.trimEnd() !== monthHeading
-    ? [
-        { block, text: heading, isHeading: true },
-        { block, text, isHeading: false },
-      ]
-    : [{ block, text: `${monthHeading.trimStart()}${text}`, isHeading: true }]
+    ? [heading, text]
+    : [`${monthHeading.trimStart()}${text}`]
 }
-
-/** The plan's lines as displayed, with their numbers and month headings. */
-export const renderedLines = (blocks: readonly Block[], labels: readonly BlockLabel[]): RenderedLine[] =>
-  blocks.flatMap((block, index) => renderBlock(block, labels[index] ?? NO_LABEL))
 
 /** The indexes of blocks whose month heading starts like a list entry. */
 const candidateHeadings = memoizeWeak((labels: readonly BlockLabel[]): readonly number[] =>
@@ -49,7 +40,7 @@ function scanBlocks(blocks: readonly Block[], labels: readonly BlockLabel[]): Sc
     const [block, label] = [blocks[index], labels[index]]
     if (block === undefined || label === undefined || block === scan.blocks[index]) continue
     const first = (scan.firstLines[index] ??= scan.lines.length)
-    for (const [offset, { text }] of renderBlock(block, label).entries())
+    for (const [offset, text] of renderBlock(block, label).entries())
       scan.lines[first + offset] = scanLine(text, typedNumber(text))
   }
   scan.blocks = blocks
