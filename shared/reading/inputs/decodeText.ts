@@ -57,10 +57,7 @@ async function encodingOf(bytes: Uint8Array, encodings: readonly string[]): Prom
   const phrases = (sample.match(PHRASE) ?? []).filter((one) => /.{8}|[\x80-\xff]{3}/u.test(one))
   const votes = Map.groupBy(phrases.slice(0, MAX_PHRASES), nameOf)
   const most = Math.max(...Array.from(votes.values(), ({ length }) => length))
-  const name = encodings.find((one) => votes.get(one)?.length === most) ?? whole
-  // A Western £ or é stands alone. English that was saved in China has only pairs, such as its ’ and –.
-  const hasOnlyPairs = !/[\x80-\xff]/u.test(sample.replace(/[\xa1-\xfe]{2}|\xa8./gu, ''))
-  return name === 'windows-1252' && hasOnlyPairs ? 'gb18030' : name
+  return encodings.find((one) => votes.get(one)?.length === most) ?? whole
 }
 
 const RTF = [0x7b, 0x5c, 0x72, 0x74, 0x66]
