@@ -22,8 +22,8 @@ export class RoomInbox {
     return this.frames.length > 0
   }
 
-  /** Returns false or throws if the message is malformed. */
-  addSyncMessage(state: ConnectionState, decoder: decoding.Decoder): boolean {
+  /** Returns false or throws if the message is malformed. `client` is the id in the connection's presence. */
+  addSyncMessage(state: ConnectionState, decoder: decoding.Decoder, client: number | null): boolean {
     const step = decoding.readVarUint(decoder)
     const payload = decoding.readVarUint8Array(decoder)
     const basis = basisOnArrival(state, step)
@@ -42,11 +42,13 @@ export class RoomInbox {
       const [nth, step2] = [state.received, step === SYNC.step2]
       if (returning !== null) returning.hasSentBacklog ||= step2
       if (returning?.hasSentBacklog === false) return true
-      const missed =
-        returning !== null && step2
-          ? { vector: returning.vector ?? Uint8Array.of(0) }
-          : (state.stock?.unread ?? null)
-      this.frames.push({ state, nth, step2, basis, missed, update: payload, refusal: null, isCharged: false })
+      const sender = state.stock && {
+        client,
+        isBacklog: step2 || returning !== null,
+        vector: returning !== null && step2 ? (returning.vector ?? Uint8Array.of(0)) : null,
+        read: state.stock.read,
+      }
+      this.frames.push({ state, nth, step2, basis, sender, update: payload, refusal: null, isCharged: false })
     } else return false
     return true
   }

@@ -87,7 +87,7 @@ export class RoomText {
 
   /** Validates and applies an update on this thread, or returns null if that needs a worker. */
   validateFast(candidate: CandidateUpdate): UpdateVerdict | null {
-    if (candidate.update.byteLength > MAX_FAST_PATH_BYTES || candidate.missed !== undefined) return null
+    if (candidate.update.byteLength > MAX_FAST_PATH_BYTES) return null
     const verdict = this.index.validate(candidate)
     if (verdict.kind === 'compared') return null
     if (verdict.kind === 'applied') {

@@ -14,7 +14,7 @@ import type { Awareness } from './awareness/awareness.ts'
 import { KEEPALIVE } from './awareness/frames.ts'
 import { Batch } from './batch/batch.ts'
 import { sendReplies } from './batch/replies.ts'
-import { broadcastUpdates, isExclusive, soleWriter } from './batch/rows.ts'
+import { broadcastUpdates, soleWriter } from './batch/rows.ts'
 import { remoteWrite, WriteGuard } from './batch/writeGuard.ts'
 import { BroadcastBatcher, type RecordPush } from './broadcastBatcher.ts'
 import { refusalToWrite } from './connection/ackState.ts'
@@ -26,7 +26,6 @@ import {
   type PlanAccess,
   sendAccess,
 } from './connection/connectionState.ts'
-import type { Sent } from './connection/stockCopy.ts'
 import { RoomInbox } from './inbox.ts'
 import type { RoomText } from './planText.ts'
 import { mergeTail } from './sync/fullSync.ts'
@@ -109,7 +108,7 @@ export class Room {
     switch (decoding.readVarUint(decoder)) {
       case MESSAGE.sync:
         this.schedule()
-        return this.inbox.addSyncMessage(state, decoder)
+        return this.inbox.addSyncMessage(state, decoder, this.awareness.clientOf(connection))
       case MESSAGE.awareness:
         this.awareness.receive(connection, connection.person.user, decoding.readVarUint8Array(decoder))
         return true
@@ -156,7 +155,7 @@ export class Room {
     text.applyRemote(updates)
     text.committed(seq)
     this.guard?.add(fresh.map(remoteWrite), seq)
-    this.broadcast([...mergeTail(updates)], null, !fresh.some(({ exclusive }) => exclusive), () => fresh)
+    this.broadcast([...mergeTail(updates)], null, !fresh.some(({ exclusive }) => exclusive), () => updates)
   }
 
   /** Starts or continues a batch (`Batch.validate`). */
@@ -185,9 +184,7 @@ export class Room {
     if (batch.rows.length > 0) {
       const isLive = batch.rows.every(({ frames }) => frames.every((frame) => frame.isLive))
       this.broadcast(broadcastUpdates(batch.rows), soleWriter(batch.rows), isLive, (state) =>
-        batch.rows
-          .filter(({ frames }) => frames[0]?.item.state !== state)
-          .map(({ update, frames }) => ({ update, exclusive: frames.some(isExclusive) })),
+        batch.rows.flatMap(({ frames, update }) => (frames[0]?.item.state === state ? [] : update)),
       )
       this.onCommit?.()
     }
@@ -214,7 +211,7 @@ export class Room {
     merged: readonly Uint8Array[],
     writer: Connection | null,
     isLive: boolean,
-    rowsFor: (state: ConnectionState) => readonly Omit<Sent, 'at'>[],
+    rowsFor: (state: ConnectionState) => readonly Uint8Array[],
   ): void {
     const held = this.readers.hold(merged, isLive, this.states.values())
     const updates = merged.map((update) => syncFrame(SYNC.update, update))

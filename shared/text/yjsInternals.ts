@@ -33,8 +33,12 @@ export const rootType = (doc: Y.Doc, name: string): unknown => doc.share.get(nam
 /** The item that holds a type; null for a root or a detached type. */
 export const containerItem = (type: Y.XmlElement | Y.XmlText): Y.Item | null => type._item
 
-/** The head of a text's linked list of items, which includes deleted ones. */
-export const firstItem = (text: Y.XmlText): Y.Item | null => text._start
+/** The head of a node's linked list of items, which includes deleted ones. */
+export const firstItem = (node: Y.XmlElement | Y.XmlText): Y.Item | null => node._start
+
+/** The id of the last value that a key or attribute was given, even if that is deleted. */
+export const lastEntry = (type: Y.AbstractType<unknown>, key: string): Y.ID | null =>
+  type._map.get(key)?.lastId ?? null
 
 /** Every item under the chosen keys of a map, overwritten and deleted ones included. */
 export function mapItems(map: Y.Map<unknown>, isChosen: (key: string) => boolean): Y.Item[] {

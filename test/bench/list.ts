@@ -13,6 +13,7 @@ export const BENCHES: Record<string, (options: Options) => Promise<void>> = {
   export: async () => (await import('./export.ts')).exportBench(),
   annex: async () => (await import('./annex.ts')).annex(),
   relay: async () => (await import('./relay.ts')).relay(),
+  stock: async () => (await import('./stock.ts')).stock(),
   bodies: async () => (await import('./bodies.ts')).bodies(),
   shares: async () => (await import('./shares.ts')).shares(),
   peers: async () => (await import('./peers/peers.ts')).peers(),

@@ -56,7 +56,7 @@ export function validatorOver(log: readonly Uint8Array[]) {
   for (const update of log) index.addLogged(update)
   const validate = (update: Uint8Array, state = writerState('a')): ValidatedFrame => {
     const admission = admitFrame(
-      { state, nth: 1, step2: true, update, basis: null, missed: null, refusal: null, isCharged: true },
+      { state, nth: 1, step2: true, update, basis: null, sender: null, refusal: null, isCharged: true },
       false,
     )
     return conclude(admission, replica.validate(admission.candidate, index))

@@ -49,7 +49,7 @@ test('[W13] a stock client’s backlog is refused exactly if a colleague replace
           maxBytes: Infinity,
           dryRun: false,
           barredClients: [],
-          missed: { vector: Y.encodeStateVector(ours) },
+          sender: { client: 4, isBacklog: true, vector: Y.encodeStateVector(ours), unread: [] },
         },
         index,
       )

@@ -5,7 +5,7 @@ import { WebsocketProvider } from 'y-websocket'
 import * as Y from 'yjs'
 import { z } from 'zod'
 import { BODY, FRONT, SCHEMA_VERSION, TEXT_SCHEMA } from '#shared/text/schema.ts'
-import { basisFrame, SUBPROTOCOL, SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
+import { SUBPROTOCOL, SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
 import { TokenMade } from '#shared/wire/routes/tokens.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { gongni } from '../harness/command.ts'
@@ -48,6 +48,13 @@ test('[W13] the documented y-websocket script edits a plan and stops when its to
 
 const LINES = ['四月组织春游，经费3000元。', '5月12日举办歌会，由王丽负责。', '以教职工为本。']
 
+/** What the provider reports next. */
+const outcomeOf = (provider: WebsocketProvider): Promise<string> =>
+  new Promise((resolve) => {
+    provider.once('closed', ({ code, reason }) => resolve(`${code} ${reason}`))
+    provider.on('sync', (isSynced) => isSynced && resolve('synced'))
+  })
+
 /** A plan of LINES that is open on the chair's page and in the real y-websocket provider. */
 async function openBoth(protocols: string[] = []) {
   const { chair, server } = fixture
@@ -66,33 +73,32 @@ async function openBoth(protocols: string[] = []) {
       sockets.push(this)
     }
   }
+  const dial = (doc: Y.Doc): WebsocketProvider => {
+    const provider = new WebsocketProvider(`${server.url.replace('http', 'ws')}/sync/text`, plan, doc, {
+      WebSocketPolyfill: Authorized as unknown as typeof globalThis.WebSocket,
+      disableBc: true,
+      protocols,
+    })
+    onTestFinished(() => provider.destroy())
+    return provider
+  }
   const doc = new Y.Doc()
-  const provider = new WebsocketProvider(`${server.url.replace('http', 'ws')}/sync/text`, plan, doc, {
-    WebSocketPolyfill: Authorized as unknown as typeof globalThis.WebSocket,
-    disableBc: true,
-    protocols,
-  })
+  const provider = dial(doc)
   const warn = vi.spyOn(console, 'warn').mockReturnValue()
   const error = vi.spyOn(console, 'error').mockReturnValue()
   onTestFinished(() => {
-    provider.destroy()
     page.close()
     warn.mockRestore()
     error.mockRestore()
   })
-  /** What the provider reports next. */
-  const outcome = () =>
-    new Promise<string>((resolve) => {
-      provider.once('closed', ({ code, reason }) => resolve(`${code} ${reason}`))
-      provider.on('sync', (isSynced) => isSynced && resolve('synced'))
-    })
+  const outcome = () => outcomeOf(provider)
   await outcome()
   const reconnect = (): Promise<string> => {
     provider.connect()
     return outcome()
   }
   const text = (): string => doc.getXmlFragment(BODY).toJSON()
-  return { plan, token, page, saved, doc, provider, sockets, warn, outcome, reconnect, text }
+  return { plan, token, page, saved, doc, provider, dial, sockets, warn, outcome, reconnect, text }
 }
 
 type Edit = (doc: Y.Doc) => void
@@ -125,19 +131,46 @@ const append =
   (doc) =>
     doc.getXmlFragment(BODY).push([paragraphOf(words)])
 
-test.each<[string, Edit, Edit]>([
+const atOnce =
+  (...edits: Edit[]): Edit =>
+  (doc) =>
+    doc.transact(() => edits.forEach((edit) => edit(doc)))
+
+type Case = [what: string, theirs: Edit, ours: Edit]
+
+/** Clashes that the script's update shows by itself. */
+const SHOWN: Case[] = [
   ['a figure', replace(0, '3', '5'), replace(0, '3', '4')],
   ['a figure, alike', replace(0, '3', '5'), replace(0, '3', '5')],
-  ['two digits of a figure', replace(0, '0', ''), replace(0, '3', '4')],
-  ['a figure, only by deleting', replace(0, '3', '5'), replace(0, '0', '')],
+  ['a digit and the whole figure', replace(0, '3', '5'), atOnce(replace(0, '3000', '4000'))],
+  ['the first and the second digit', replace(0, '3', '5'), atOnce(replace(0, '0', '5'))],
+  [
+    'a figure and the whole block',
+    replace(0, '3000', '5000'),
+    atOnce(replace(0, LINES[0] ?? '', '取消春游。')),
+  ],
+  ['a figure, and the words around it', replace(0, '，经费3000元', ''), replace(0, '3', '4')],
   ['a date', replace(1, '5', '6'), replace(1, '12', '31')],
   ['a name', replace(1, '王丽', '李明'), replace(1, '丽', '芳')],
   ['an empty block', fill('5000元'), fill('4000元')],
   ['a month', months('5'), months('6')],
   ['the title', front('title', '甲'), front('title', '乙')],
+  ['the title, twice', front('title', '甲'), atOnce(front('title', '乙'), front('title', '丙'))],
   ['a block that the colleague deleted', remove, replace(0, '3', '4')],
+]
+/** One side only deletes, so only what the script had received tells. */
+const DELETING: Case[] = [
+  ['a figure, by deleting a digit', replace(0, '0', ''), replace(0, '3', '4')],
+  ['a figure, only by deleting', replace(0, '3', '5'), replace(0, '0', '')],
   ['a block that the script deleted', replace(0, '3', '5'), remove],
-])(
+]
+/** One side deletes exactly what the other replaces. */
+const DELETING_ALIKE: Case[] = [
+  ['a name that the colleague only deleted', replace(1, '王丽', ''), replace(1, '王丽', '李明')],
+  ['a name that the script only deleted', replace(1, '王丽', '李明'), replace(1, '王丽', '')],
+]
+
+test.each([...SHOWN, ...DELETING])(
   '[W13] a stock client that was offline is refused, and keeps its copy, if both changed %s',
   async (_what, theirs, ours) => {
     const { plan, page, saved, doc, provider, reconnect, text } = await openBoth()
@@ -151,7 +184,86 @@ test.each<[string, Edit, Edit]>([
   },
 )
 
-test.each<[string, Edit, Edit]>([
+test.each(SHOWN)(
+  '[W13] a saved copy that is loaded after connecting is refused if both changed %s',
+  async (_what, theirs, ours) => {
+    const { plan, page, saved, doc, provider, dial } = await openBoth()
+    provider.disconnect()
+    ours(doc)
+    theirs(page.doc)
+    await saved()
+    const later = dial(new Y.Doc())
+    await outcomeOf(later)
+    Y.applyUpdate(later.doc, Y.encodeStateAsUpdate(doc))
+    expect(await outcomeOf(later)).toBe('4409 conflict')
+    expect(await textFor(fixture.chair, plan)).toBe(page.text())
+  },
+)
+
+test('[W13] a saved copy that is loaded after connecting is merged with edits of other words', async () => {
+  const { page, saved, doc, provider, dial, text } = await openBoth()
+  replace(0, '3', '5')(page.doc)
+  await expect.poll(text).toContain('5000')
+  provider.disconnect()
+  for (const edit of [
+    replace(0, '5', '6'),
+    append('甲'),
+    (copy: Y.Doc) => copy.getXmlFragment(BODY).delete(2),
+  ])
+    edit(doc)
+  replace(0, '春游', '踏青')(page.doc)
+  await saved()
+  const later = dial(new Y.Doc())
+  await outcomeOf(later)
+  Y.applyUpdate(later.doc, Y.encodeStateAsUpdate(doc))
+  await page.until(() => /踏青，经费6000元.*甲/su.test(page.text()))
+})
+
+/** Both edit before the script has read the colleague's edit. */
+async function cross(theirs: Edit, ours: Edit) {
+  const both = await openBoth()
+  both.sockets[0]?.pause()
+  theirs(both.page.doc)
+  await both.saved()
+  ours(both.doc)
+  both.sockets[0]?.resume()
+  return both
+}
+
+test.each([...SHOWN, ...DELETING, ...DELETING_ALIKE])(
+  '[W13] a connected stock client is refused if both changed %s at the same moment',
+  async (_what, theirs, ours) => {
+    const { plan, page, outcome, reconnect } = await cross(theirs, ours)
+    const kept = page.text()
+    expect(await outcome()).toBe('4409 conflict')
+    // Its document now has both edits.
+    expect(await reconnect()).toBe('4409 conflict')
+    expect(await textFor(fixture.chair, plan)).toBe(kept)
+  },
+)
+
+const type =
+  (at: number, words: string): Edit =>
+  (doc) =>
+    (blockOf(doc, 0).get(0) as Y.XmlText).insert(at, words)
+
+test.each<Case>([
+  ['type at one spot', type(6, '和'), type(6, '或')],
+  ['type a figure and a word at one spot', type(4, '2次'), type(4, '大型')],
+  ['change a word and a figure', replace(0, '春游', '踏青'), replace(0, '3', '4')],
+  ['change two figures', replace(0, '四', '五'), replace(0, '3', '4')],
+  ['delete the same word', replace(0, '组织', ''), atOnce(replace(0, '组织', ''), type(0, '拟'))],
+  ['begin an empty block', fill('甲'), fill('乙')],
+])(
+  '[W13] a page and a connected stock client can %s in one block at the same moment',
+  async (_what, theirs, ours) => {
+    const { page, provider, text } = await cross(theirs, ours)
+    await expect.poll(() => text() === page.text()).toBe(true)
+    expect(provider.wsconnected).toBe(true)
+  },
+)
+
+test.each<Case>([
   ['two blocks', replace(0, '3', '5'), replace(1, '王丽', '李明')],
   ['a block that the colleague deleted, and another', remove, replace(1, '12', '13')],
   ['the words and the month of a block', months('5'), replace(0, '3', '4')],
@@ -187,8 +299,6 @@ test.each([[[]], [[SUBPROTOCOL]]])(
 
 test('[W13] on a stalled link, a stock client’s edit is refused only if it clashes with one that it has not read', async () => {
   const { plan, page, saved, doc, sockets, warn, outcome, text } = await openBoth()
-  // As a page changes a figure.
-  page.raw(basisFrame({ seq: 1_000, graceMs: 0, exclusive: true, madeAt: 0 }))
   doc.once('update', () => replace(0, '2', '6')(doc))
   replace(0, '春游', '2次春游')(page.doc)
   await page.until(() => page.text().includes('6次春游'))

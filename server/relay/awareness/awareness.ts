@@ -115,6 +115,10 @@ export class Awareness<Connection> {
     }
   }
 
+  clientOf(connection: Connection): number | null {
+    return this.presences.get(connection)?.client ?? null
+  }
+
   /** A client that is connected here keeps its local state. */
   receiveRemote(relay: string, entries: readonly PresenceEntry[]): void {
     const local = new Set(Array.from(this.presences.values(), ({ client }) => client))

@@ -1,10 +1,10 @@
 import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { Append, LogEntry } from '../../store/text/textStore.ts'
-import { missedLive } from '../connection/stockCopy.ts'
+import { updatesAfter } from '../connection/stockCopy.ts'
 import type { RoomText } from '../planText.ts'
-import type { Missed } from '../validate/clash.ts'
+import type { Sender } from '../validate/missedEdits.ts'
 import { scanUpdate } from '../validate/scanUpdate.ts'
-import { groupIntoRows, type BatchRow, isExclusive, toAppend } from './rows.ts'
+import { groupIntoRows, type BatchRow, toAppend } from './rows.ts'
 import {
   type FrameAdmission,
   admitFrame,
@@ -24,8 +24,8 @@ const MAX_JOB_BYTES = 64 * 1024
 const isLiveEdit = ({ item: { step2, basis }, isStale }: FrameAdmission): boolean =>
   !step2 && !isStale && (basis === null || (!basis.exclusive && basis.graceMs > 0))
 
-const isUnconditional = ({ item: { step2, basis, missed }, denied }: FrameAdmission): boolean =>
-  (basis === null && missed === null) || (step2 && denied !== null)
+const isUnconditional = ({ item: { step2, basis }, denied }: FrameAdmission): boolean =>
+  basis === null || (step2 && denied !== null)
 
 /** One plan's frames for one commit, validated in arrival order. */
 export class Batch {
@@ -87,7 +87,7 @@ export class Batch {
       .flatMap(({ frames }) => frames)
       .every(
         (frame) =>
-          frame.item.missed === null &&
+          frame.item.sender === null &&
           !frame.clients.some((client) => clients.has(client)) &&
           !mustMerge(frame.item, writes),
       )
@@ -102,18 +102,17 @@ export class Batch {
     return admitFrame(
       item,
       this.guard?.isStale(item, this.text.seq, this.validated) ?? false,
-      this.missedBy(item),
+      this.senderOf(item),
     )
   }
 
-  private missedBy({ missed, state }: PendingFrame): Missed | null {
-    if (missed === null || 'vector' in missed) return missed
+  private senderOf({ sender, state }: PendingFrame): Sender | undefined {
+    if (sender === null) return undefined
+    const { read, ...known } = sender
     const batched = this.validated.flatMap((one) =>
-      one.kind === 'stored' && one.item.state !== state && isExclusive(one)
-        ? { update: one.update, exclusive: true, at: 0 }
-        : [],
+      one.kind === 'stored' && one.item.state !== state ? one.update : [],
     )
-    return missedLive([...missed, ...batched])
+    return { ...known, unread: [...updatesAfter(read), ...batched] }
   }
 
   private async validateInWorker(first: FrameAdmission): Promise<void> {
@@ -137,8 +136,8 @@ export class Batch {
     for (const item of this.frames.slice(at + 1, at + MAX_JOB_FRAMES)) {
       bytes += item.update.byteLength
       if (bytes > MAX_JOB_BYTES || priorRefusal(item) !== null) break
-      // A clash refuses its sender's later frames too.
-      if (admissions.at(-1)?.candidate.missed !== undefined) break
+      // Its sender has not read what others send in this job.
+      if (item.sender !== null && admissions.some((one) => one.item.state !== item.state)) break
       const admission = this.admit(item)
       areLiveEdits &&= isLiveEdit(admission)
       if (!areLiveEdits && !isUnconditional(admission)) break

@@ -2,6 +2,7 @@ import { ackFrame, deniedFrame, refusedFrame, staleFrame, SYNC, syncFrame } from
 import type { RelayMetrics } from '../../ops/relayMetrics.ts'
 import { settleFrame } from '../connection/ackState.ts'
 import type { RoomText } from '../planText.ts'
+import { refusalMark } from '../validate/missedEdits.ts'
 import { outcomeOf, type ValidatedFrame } from './validateFrame.ts'
 
 /** Tells the senders of a committed batch what became of their frames, with one ack per connection at the end. */
@@ -22,8 +23,10 @@ export function sendReplies(
     connection.send(
       connection.schema === null ? deniedFrame(reply.code) : refusedFrame(reply.nth, reply.code),
     )
+    if (reply.code !== 'conflict' || !connection.isOpen()) continue
+    connection.send(syncFrame(SYNC.update, refusalMark()))
     // y-websocket does not reconnect after this code, and reports it.
-    if (reply.code === 'conflict') connection.close(4409, reply.code)
+    connection.close(4409, reply.code)
   }
   for (const { item } of frames) {
     const { state } = item

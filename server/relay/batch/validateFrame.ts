@@ -3,8 +3,8 @@ import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import type { Basis } from '#shared/wire/messages.ts'
 import { type FrameOutcome, refusalToWrite } from '../connection/ackState.ts'
 import type { ConnectionState } from '../connection/connectionState.ts'
-import type { Sent } from '../connection/stockCopy.ts'
-import type { Missed } from '../validate/clash.ts'
+import type { Broadcast } from '../connection/stockCopy.ts'
+import type { Sender } from '../validate/missedEdits.ts'
 import type { AppliedUpdate, CandidateUpdate, UpdateVerdict } from '../validate/textIndex.ts'
 
 /** A connection is closed after this many rebuilds. Each delays its plan, and a correct client causes none. */
@@ -17,8 +17,8 @@ export type PendingFrame = {
   step2: boolean
   update: Uint8Array
   basis: Basis | null
-  /** What a sender that cannot merge lacked: all beyond its backlog's state vector, or the broadcasts that it had not read. */
-  missed: { vector: Uint8Array } | readonly Sent[] | null
+  /** Set for a sender that cannot merge, with the last broadcast that it had read. */
+  sender: (Omit<Sender, 'unread'> & { read: Broadcast }) | null
   /** Set if an earlier attempt refused it. */
   refusal: RefusalCode | null
   /** Revalidating the batch must not charge the disk quota twice. */
@@ -52,11 +52,7 @@ export function refuseApplied(item: PendingFrame, code: RefusalCode): void {
   if (item.state.rebuilds === MAX_REBUILDS) item.state.connection.close(1013, 'too-many')
 }
 
-export function admitFrame(
-  item: PendingFrame,
-  isStale: boolean,
-  missed: Missed | null = null,
-): FrameAdmission {
+export function admitFrame(item: PendingFrame, isStale: boolean, sender?: Sender): FrameAdmission {
   const { state, update, step2, isCharged } = item
   const denied = refusalToWrite(state.access, state.connection.schema)
   const candidate = {
@@ -64,7 +60,7 @@ export function admitFrame(
     maxBytes: step2 ? MAX_FRAME_BYTES : MAX_UPDATE_BYTES,
     dryRun: denied !== null || isStale || !(isCharged || state.disk.hasTokens()),
     barredClients: [...state.rejectedClients.keys()],
-    ...(missed !== null && { missed }),
+    ...(sender && { sender }),
   }
   return { item, denied, isStale, candidate }
 }

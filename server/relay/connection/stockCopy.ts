@@ -1,14 +1,15 @@
-import { LIVE_MS } from '#shared/wire/messages.ts'
-import type { Missed } from '../validate/clash.ts'
+/** Other connections' log rows that were sent together, and the broadcast after them. */
+export type Broadcast = { updates: readonly Uint8Array[]; next: Broadcast | null }
 
-/** Another connection's log row, and when it was broadcast. */
-export type Sent = { update: Uint8Array; exclusive: boolean; at: number }
+export function* updatesAfter(read: Broadcast): Generator<Uint8Array> {
+  for (let sent = read.next; sent !== null; sent = sent.next) yield* sent.updates
+}
 
 export const isEmptyVector = (vector: Uint8Array): boolean => vector.byteLength === 1 && vector[0] === 0
 
 /**
- * What a program that sends no basis, such as a stock y-websocket client, has not received. It cannot merge, so the
- * relay refuses an edit that clashes with any of that (RULES W13).
+ * What a program that sends no basis, such as a stock y-websocket client, has received. It cannot merge, so the relay
+ * refuses an edit that clashes with anything else (RULES W13).
  */
 export class StockCopy {
   /**
@@ -21,8 +22,9 @@ export class StockCopy {
   /** Its sync step 2 has arrived, which repeats every update that it sent before. */
   hasSentBacklog = false
   hasClashed = false
-  /** Broadcasts since the last receipt. They pile up while the link is stalled. */
-  unread: Sent[] = []
+  /** The last broadcast that it has read. Later ones pile up while the link is stalled. */
+  read: Broadcast = { updates: [], next: null }
+  private sent = this.read
   private readonly askReceipt: (onReceipt: () => void) => void
 
   constructor(askReceipt: (onReceipt: () => void) => void) {
@@ -30,20 +32,12 @@ export class StockCopy {
   }
 
   /** Call before the broadcast is sent, so that the receipt arrives before any edit that answers it. */
-  willGet(rows: readonly Omit<Sent, 'at'>[]): void {
-    const wasRead = this.unread.length === 0
-    const at = performance.now()
-    for (const { update, exclusive } of rows) this.unread.push({ update, exclusive, at })
-    if (wasRead && rows.length > 0)
-      this.askReceipt(() => {
-        this.unread = []
-      })
+  willGet(updates: readonly Uint8Array[]): void {
+    const sent = { updates, next: null }
+    this.sent.next = sent
+    this.sent = sent
+    this.askReceipt(() => {
+      this.read = sent
+    })
   }
-}
-
-/** The updates that a live edit must not clash with. As between pages, recent typing is left to Yjs. */
-export function missedLive(unread: readonly Sent[]): Missed | null {
-  const now = performance.now()
-  const updates = unread.flatMap((sent) => (sent.exclusive || now - sent.at >= LIVE_MS ? [sent.update] : []))
-  return updates.length === 0 ? null : { updates }
 }

@@ -9,7 +9,7 @@ import {
   totalLength,
   type UpdateVerdict,
 } from '../validate/textIndex.ts'
-import { applyNew, compareClocks, missingPart } from '../validate/validateUpdate.ts'
+import { applyNew, missingPart } from '../validate/validateUpdate.ts'
 
 /** A plan's Yjs document in a worker. It is disposable: the log can rebuild it. */
 export class WorkerReplica {
@@ -38,15 +38,17 @@ export class WorkerReplica {
 
   /** Validates an update and applies it to the replica and the index. After 'corrupted' only the index is valid. */
   validate(candidate: CandidateUpdate, index: TextIndex): UpdateVerdict {
-    if (this.clashes(candidate, index)) return { kind: 'refused', code: 'conflict' }
     const summary = index.validate(candidate)
     if (summary.kind === 'applied') this.add(summary.update)
     if (summary.kind !== 'compared') return summary
     const { structs, deletions, next } = summary
     const doc = this.current()
+    if (candidate.sender !== undefined && clashes(doc, candidate.update, summary, candidate.sender))
+      return { kind: 'refused', code: 'conflict' }
     if (structs.length === 0 && areAllDeleted(doc, deletions)) return { kind: 'known' }
     const clients = [...next.keys()]
-    if (candidate.dryRun) return { kind: 'withheld', clients }
+    if (candidate.dryRun || candidate.barredClients.some((client) => next.has(client)))
+      return { kind: 'withheld', clients }
     const update = missingPart(stripKnownDeletions(candidate.update, summary, doc), summary, () =>
       index.vector(),
     )
@@ -57,11 +59,5 @@ export class WorkerReplica {
     index.advanceClocks(summary)
     const isLive = liveLength(doc, structs) === totalLength(structs)
     return { kind: 'applied', update, clients, deletes, isLive }
-  }
-
-  private clashes({ update, maxBytes, missed }: CandidateUpdate, { clocks }: TextIndex): boolean {
-    if (missed === undefined) return false
-    const summary = compareClocks(update, (client) => clocks.get(client) ?? 0, maxBytes)
-    return summary.kind === 'compared' && clashes(this.current(), update, summary.deletions, missed)
   }
 }

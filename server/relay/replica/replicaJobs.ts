@@ -50,6 +50,8 @@ export async function validate(job: {
       const verdict = replica.validate(candidate, index)
       verdicts.push(verdict)
       if (verdict.kind === 'corrupted') return true
+      // A clash refuses its sender's later frames too.
+      if (verdict.kind === 'refused' && verdict.code === 'conflict') break
     }
     return false
   })

@@ -44,6 +44,21 @@ function closeAndPause(socket: WebSocket, code: number, reason: string): void {
   setTimeout(() => socket.terminate(), CLOSE_TIMEOUT_MS)
 }
 
+/** Numbers the pings, because a peer may answer only the latest. */
+function receiptsOf(socket: WebSocket): (onReceipt: () => void) => void {
+  const waiting: (() => void)[] = []
+  let asked = 0
+  socket.on('pong', (number) => {
+    for (const onReceipt of waiting.splice(0, Number(number.toString()) - (asked - waiting.length)))
+      onReceipt()
+  })
+  return (onReceipt) => {
+    if (socket.readyState !== WebSocket.OPEN) return
+    waiting.push(onReceipt)
+    socket.ping(String(++asked))
+  }
+}
+
 /** Adapts a WebSocket to a Connection. `onClose` runs when the relay closes it. */
 function wrapSocket(
   socket: WebSocket,
@@ -105,10 +120,7 @@ function wrapSocket(
       if (socket.readyState === WebSocket.OPEN) socket.ping()
     },
   }
-  if (schema === null || isTokenSession(person.session))
-    connection.askReceipt = (onReceipt) => {
-      if (socket.readyState === WebSocket.OPEN) socket.once('pong', onReceipt).ping()
-    }
+  if (schema === null || isTokenSession(person.session)) connection.askReceipt = receiptsOf(socket)
   return {
     connection,
     onData: (bytes: number) => {

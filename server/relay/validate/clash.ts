@@ -1,98 +1,162 @@
 /** Finds edits that Yjs alone would merge wrongly, as it makes 45000元 of 4000元 and 5000元 (RULES W13). */
 import * as Y from 'yjs'
 import {
+  attributeItems,
   type ClockRange,
-  containerItem,
+  firstItem,
+  lastEntry,
   nextClock,
   rootType,
   structAt,
   structsIn,
 } from '#shared/text/yjsInternals.ts'
+import {
+  blockOfWords,
+  isLiveTyping,
+  REFUSED_CLIENT,
+  rewordedSince,
+  type Sender,
+  unshownBy,
+} from './missedEdits.ts'
+import {
+  DIGIT,
+  leadingFigure,
+  type Piece,
+  piecesFrom,
+  restOfFigure,
+  takeWhile,
+  textOfItem,
+} from './neighbours.ts'
 import { RangeSet } from './rangeSet.ts'
 import { scanUpdate } from './scanUpdate.ts'
+import type { UpdateSummary } from './validateUpdate.ts'
 
-/** What a sender had not received: all that its state vector and its backlog's delete set lack, or these updates. */
-export type Missed = { vector: Uint8Array } | { updates: readonly Uint8Array[] }
+type TextNode = Y.XmlElement | Y.XmlText
 
-const nameOf = (item: Y.Item | null): string => (item === null ? '' : `${item.id.client}:${item.id.clock}`)
+const isTextNode = (type: unknown): type is TextNode =>
+  type instanceof Y.XmlElement || type instanceof Y.XmlText
+const typeOf = (item: Y.Item | Y.GC): unknown =>
+  item instanceof Y.Item && item.content instanceof Y.ContentType ? item.content.type : null
+const has = (set: RangeSet, { client, from, to }: ClockRange): boolean => set.overlaps(client, from, to)
+const hasId = (set: RangeSet, id: Y.ID | null): boolean =>
+  id !== null && set.covers(id.client, id.clock, id.clock + 1)
 
-/** The item of an element or a text node; null for a root. */
-const itemOf = (type: unknown): Y.Item | null =>
-  type instanceof Y.XmlElement || type instanceof Y.XmlText ? containerItem(type) : null
+/** Compares each edit of an update with what its author had not seen at that place. */
+class ClashFinder {
+  /** What the update deletes. */
+  private readonly own = new RangeSet()
+  private readonly unread = { inserted: new RangeSet(), deleted: new RangeSet() }
+  private readonly isLive: boolean
+  private readonly isUnshown: (item: Y.Item) => boolean
+  private readonly reworded: ReadonlySet<unknown>
+  private readonly doc: Y.Doc
 
-/** Names what an item changes: one attribute or map entry, or one block's words. Null for a whole block. */
-function placeOf(
-  { parent, parentSub }: { parent: unknown; parentSub: string | null },
-  content: unknown,
-): string | null {
-  const holder = itemOf(parent)
-  if (parentSub !== null) return `${nameOf(holder)} ${parentSub}`
-  if (parent instanceof Y.XmlText) return nameOf(itemOf(holder?.parent))
-  return content instanceof Y.ContentType && content.type instanceof Y.XmlText ? nameOf(holder) : null
-}
-
-function missedStructs(doc: Y.Doc, missed: Missed, deleted: RangeSet): (Y.Item | Y.GC)[] {
-  if ('updates' in missed) {
-    const ranges: ClockRange[] = []
-    const add = (client: number, from: number, to: number): void => void ranges.push({ client, from, to })
-    for (const update of missed.updates) scanUpdate(update, { struct: add, deletion: add })
-    return ranges.flatMap((range) => [...structsIn(doc, range)])
+  constructor(doc: Y.Doc, summary: UpdateSummary, sender: Sender) {
+    const { inserted, deleted } = this.unread
+    for (const { client, from, to } of summary.deletions) this.own.add(client, from, to)
+    for (const update of sender.unread)
+      scanUpdate(update, { struct: inserted.add.bind(inserted), deletion: deleted.add.bind(deleted) })
+    this.doc = doc
+    this.isLive = isLiveTyping(sender, summary)
+    this.isUnshown = this.isLive || sender.vector !== null ? () => false : unshownBy(doc, summary)
+    this.reworded = sender.vector === null ? new Set() : rewordedSince(doc, sender.vector, this.own)
   }
-  const seen = Y.decodeStateVector(missed.vector)
-  return [...Y.decodeStateVector(Y.encodeStateVector(doc))].flatMap(([client, to]) =>
-    [...structsIn(doc, { client, from: 0, to })].filter(
-      ({ id: { clock }, length, deleted: isDeleted }) =>
-        clock + length > (seen.get(client) ?? 0) ||
-        (isDeleted && !deleted.covers(client, clock, clock + length)),
-    ),
-  )
-}
 
-/**
- * Whether an update changes the same words, attribute or map entry as an edit that its sender missed, or one of the two
- * deletes a block that the other edits. The update must be well-formed and have no gap.
- */
-export function clashes(
-  doc: Y.Doc,
-  update: Uint8Array,
-  deletions: readonly ClockRange[],
-  missed: Missed,
-): boolean {
-  const deleted = new RangeSet()
-  for (const { client, from, to } of deletions) deleted.add(client, from, to)
-  const places = new Set<string | null>()
-  const holders = new Set<Y.Item>()
-  for (const item of missedStructs(doc, missed, deleted)) {
-    if (!(item instanceof Y.Item)) continue
-    places.add(placeOf(item, item.content))
-    for (let above = itemOf(item.parent); above !== null; above = itemOf(above.parent)) holders.add(above)
-  }
-  places.delete(null)
+  private readonly survives = (piece: Piece): boolean => !piece.item.deleted && !has(this.own, piece)
 
-  const isKnown = (id: unknown): id is Y.ID => id instanceof Y.ID && id.clock < nextClock(doc, id.client)
-  const insertionClashes = (item: Y.Item): boolean => {
-    const { id, length, origin, rightOrigin, parent, parentSub, content } = item
-    if (id.clock < nextClock(doc, id.client) || deleted.covers(id.client, id.clock, id.clock + length))
-      return false
-    if (typeof parent === 'string')
-      return places.has(placeOf({ parent: rootType(doc, parent), parentSub }, content))
-    // An item that refers only to new ones is in their place.
-    const reference = [origin, rightOrigin, parent].find(isKnown)
-    if (reference === undefined) return false
-    const known = structAt(doc, reference)
+  private readonly isNew = (piece: Piece): boolean =>
+    this.survives(piece) && (has(this.unread.inserted, piece) || this.isUnshown(piece.item))
+
+  private readonly isMissed = (piece: Piece): boolean => this.isNew(piece) || has(this.unread.deleted, piece)
+
+  insertionClashes(item: Y.Item): boolean {
+    const { doc } = this
+    const [left, right, holder] = [item.origin, item.rightOrigin, item.parent].map((id) =>
+      id instanceof Y.ID && id.clock < nextClock(doc, id.client) ? structAt(doc, id) : null,
+    )
     // Yjs would drop what is written into a deleted block.
-    if (!(known instanceof Y.Item)) return true
-    if (reference !== parent) return places.has(placeOf(known, content))
-    return (
-      !(known.content instanceof Y.ContentType) ||
-      places.has(placeOf({ parent: known.content.type, parentSub }, content))
+    if (left instanceof Y.GC || right instanceof Y.GC || holder?.deleted) return true
+    const named = typeof item.parent === 'string' ? rootType(doc, item.parent) : holder && typeOf(holder)
+    const { parent, parentSub } = left ?? right ?? { parent: named, parentSub: item.parentSub }
+    // An item that refers only to new ones is in their place.
+    if (!(parent instanceof Y.AbstractType)) return false
+    // A value's origin is the value that it overwrites.
+    if (parentSub !== null)
+      return (
+        !Y.compareIDs(lastEntry(parent, parentSub), item.origin) || hasId(this.unread.deleted, item.origin)
+      )
+    const block = blockOfWords(parent, item)
+    if (block === null || !isTextNode(parent)) return false
+    return this.reworded.has(block) || this.wordsClash(item, parent, left ?? null, right ?? null)
+  }
+
+  private wordsClash(item: Y.Item, parent: TextNode, left: Y.Item | null, right: Y.Item | null): boolean {
+    const { origin, rightOrigin } = item
+    if (hasId(this.unread.deleted, origin)) return true
+    // Yjs inserts behind deleted characters, so the author saw its right origin undeleted.
+    if (!this.isLive && right?.deleted && !hasId(this.own, rightOrigin)) return true
+    // The origins were neighbours for the author, so it had not seen what is now between them.
+    const between = takeWhile(
+      origin === null ? piecesFrom(firstItem(parent), 1) : piecesFrom(left, 1, origin.clock),
+      (piece) =>
+        rightOrigin === null || (right !== null && (piece.item !== right || piece.to <= rightOrigin.clock)),
+    )
+    const rivals = between.filter(this.survives)
+    if (rivals.length > 0 && (!this.isLive || hasId(this.own, origin))) return true
+    // Both began an empty block, each with a text node.
+    if (rivals.some(({ item: rival }) => DIGIT.test(String(typeOf(rival))))) return true
+    const before = [...between.toReversed(), ...leadingFigure(piecesFrom(left, -1, (origin?.clock ?? 0) + 1))]
+    const after = [...between, ...leadingFigure(piecesFrom(right, 1, (rightOrigin?.clock ?? 0) - 1))]
+    return restOfFigure(textOfItem(item), before, after).some(
+      (piece) => rivals.includes(piece) || this.isMissed(piece),
     )
   }
-  const deletionClashes = (item: Y.Item | Y.GC): boolean =>
-    item instanceof Y.Item && !item.deleted && (holders.has(item) || places.has(placeOf(item, item.content)))
 
+  deletionClashes(item: Y.Item, range: ClockRange): boolean {
+    const from = Math.max(range.from, item.id.clock)
+    const to = Math.min(range.to, item.id.clock + item.length)
+    if (item.deleted && !this.unread.deleted.overlaps(range.client, from, to)) return false
+    const behind = takeWhile(piecesFrom(item, 1, to - 1), (piece) => piece.item.deleted || this.isNew(piece))
+    const last = behind.findLast(this.isNew) && behind.at(-1)
+    // Both deleted it, and the colleague wrote something in its place.
+    if (item.deleted) return last !== undefined
+    if (item.parentSub === null && this.reworded.has(blockOfWords(item.parent, item))) return true
+    const type = typeOf(item)
+    if (isTextNode(type)) return this.holdsMissedEdit(type)
+    // It deletes the words on both sides of the colleague's.
+    const [next] = last ? piecesFrom(last.item, 1, last.to - 1) : []
+    if (next !== undefined && has(this.own, next)) return true
+    const text = textOfItem(item).slice(from - item.id.clock, to - item.id.clock)
+    return restOfFigure(text, piecesFrom(item, -1, from), piecesFrom(item, 1, to - 1)).some(this.isMissed)
+  }
+
+  /** The deletion of a node lists all that its author saw in it. */
+  private holdsMissedEdit(node: TextNode): boolean {
+    const attributes = node instanceof Y.XmlElement ? attributeItems(node, () => true) : []
+    return (
+      attributes.some(([, { lastId }]) => !hasId(this.own, lastId)) ||
+      [...piecesFrom(firstItem(node), 1)].some((piece) => this.survives(piece) || this.isMissed(piece))
+    )
+  }
+}
+
+/** Whether an update clashes with an edit that its author had not seen. It must be well-formed and have no gap. */
+export function clashes(doc: Y.Doc, update: Uint8Array, summary: UpdateSummary, sender: Sender): boolean {
+  if (summary.next.has(REFUSED_CLIENT)) return true
+  const finder = new ClashFinder(doc, summary, sender)
+  const added = Y.decodeUpdate(update).structs.filter(({ id }) => id.clock >= nextClock(doc, id.client))
+  const items = added.filter((struct) => struct instanceof Y.Item)
+  const removed = summary.deletions.flatMap((range) =>
+    [...structsIn(doc, range)].flatMap((item) => (item instanceof Y.Item ? { item, range } : [])),
+  )
+  // The sender's Yjs has dropped an edit of a deleted block, and the sender deleted none.
+  const isDropped =
+    added.some((struct) => struct instanceof Y.GC) &&
+    !items.some(({ content }) => content instanceof Y.ContentDeleted) &&
+    !removed.some(({ item }) => typeOf(item) !== null)
   return (
-    deletions.some((range) => [...structsIn(doc, range)].some(deletionClashes)) ||
-    Y.decodeUpdate(update).structs.some((struct) => struct instanceof Y.Item && insertionClashes(struct))
+    isDropped ||
+    removed.some(({ item, range }) => finder.deletionClashes(item, range)) ||
+    items.some((item) => finder.insertionClashes(item))
   )
 }

@@ -1,7 +1,7 @@
 import * as Y from 'yjs'
 import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
-import type { Missed } from './clash.ts'
 import { type CacheData, FastPathCache } from './fastPathCache.ts'
+import { onlyTypesOn, type Sender } from './missedEdits.ts'
 import { scanUpdate } from './scanUpdate.ts'
 import { compareClocks, type UpdateSummary } from './validateUpdate.ts'
 
@@ -12,8 +12,8 @@ export type CandidateUpdate = {
   dryRun: boolean
   /** An update that writes under one of these client ids is not applied either. */
   barredClients: readonly number[]
-  /** It is refused if it clashes with these edits, which only a replica can tell. */
-  missed?: Missed
+  /** Set for a sender that cannot merge. Its update is refused if it clashes, which only a replica can tell. */
+  sender?: Sender
 }
 
 export type AppliedUpdate = {
@@ -55,11 +55,18 @@ export class TextIndex {
   }
 
   /** Validates and records an update. Returns its summary instead if only a replica can decide. */
-  validate({ update, maxBytes, dryRun, barredClients }: CandidateUpdate): UpdateVerdict | UpdateSummary {
+  validate({
+    update,
+    maxBytes,
+    dryRun,
+    barredClients,
+    sender,
+  }: CandidateUpdate): UpdateVerdict | UpdateSummary {
     const summary = compareClocks(update, (client) => this.clocks.get(client) ?? 0, maxBytes)
     if (summary.kind !== 'compared') return summary
     const { structs, deletions, next } = summary
     if (structs.length === 0 && deletions.length === 0) return { kind: 'known' }
+    if (sender !== undefined && !onlyTypesOn(sender, summary)) return summary
     const isFastPath = this.cache.accepts(summary)
     const clients = [...next.keys()]
     if ((isFastPath || structs.length > 0) && (dryRun || barredClients.some((client) => next.has(client))))
