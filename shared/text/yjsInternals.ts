@@ -27,6 +27,10 @@ export function* structsIn(doc: Y.Doc, { client, from, to }: ClockRange): Genera
   }
 }
 
+/** The characters of a struct. Deleted ones are there until Yjs collects them. */
+export const textOfStruct = (struct: unknown): string =>
+  struct instanceof Y.Item && struct.content instanceof Y.ContentString ? struct.content.str : ''
+
 /** Looks up a root type without creating it. */
 export const rootType = (doc: Y.Doc, name: string): unknown => doc.share.get(name)
 

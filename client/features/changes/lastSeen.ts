@@ -6,7 +6,7 @@ import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { createObservable } from '../../lib/observable.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import { commitEarly, Idb, requestResult } from '../../sync/storage/idb.ts'
+import { commitEarly, getEntry, Idb } from '../../sync/storage/idb.ts'
 import { visitStoreName } from '../../sync/storage/names.ts'
 
 /** The text as a user last had it on screen, with its Yjs state vector. */
@@ -79,9 +79,7 @@ export class LastSeen {
     doc.on('update', onUpdate)
     document.addEventListener('visibilitychange', onVisibility, { signal })
     addEventListener('pagehide', () => saveIfVisible(true), { signal })
-    db.run('readonly', STORE, (tx) =>
-      requestResult(tx.objectStore(STORE).get(KEY) as IDBRequest<Visit | undefined>),
-    )
+    db.inStore('readonly', STORE, (store) => getEntry<Visit>(store, KEY))
       .then((stored) => {
         if (signal.aborted) return
         this.db = db

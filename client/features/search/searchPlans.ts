@@ -6,21 +6,19 @@ import { findMatches, parseQuery } from '#shared/record/search/match.ts'
 import { type PlanMatches, searchApi, type SearchResults } from '#shared/wire/routes/search.ts'
 import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
-import { RecordStore } from '../../sync/record/recordStore.ts'
+import { loadRecord } from '../../sync/record/recordStore.ts'
 import type { HomePlans } from '../../sync/plans/homePlans.ts'
-import { openPlanDatabase, readRows, ROWS } from '../../sync/storage/rows.ts'
+import { readStored } from '../../sync/holdings/storedText.ts'
 import { knownPlans } from '../../sync/storage/deviceIndex.ts'
 import { docOf, mergeAll } from '../../sync/yjs/updates.ts'
 
 async function searchStoredPlan(user: UserId, plan: PlanId, query: string): Promise<PlanMatches[]> {
-  const db = openPlanDatabase(user, plan)
-  const rows = await db.run('readonly', ROWS, readRows).finally(() => db.close())
+  const { rows } = await readStored(user, plan)
   if (rows.length === 0) throw new Error(`no local text for plan ${plan}`)
   const doc = docOf(mergeAll(rows.map(({ update }) => update)))
   const { title, entries } = searchableText(doc)
   doc.destroy()
-  const store = new RecordStore(user, plan)
-  const { events, waiting } = await store.load().finally(() => store.close())
+  const { events, waiting } = await loadRecord(user, plan)
   const pending = waiting.filter(({ refused }) => refused === null)
   const { threads } = reducePending(replay(knownEvents(events)), user, pending)
   const matches = findMatches([...entries, ...searchableComments(threads)], parseQuery(query))

@@ -7,7 +7,7 @@ import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { wordsOfEvent } from '../../sync/holdings/unsentWords.ts'
 import { discardNewer, type Newer } from '../../sync/plans/afterRestore.ts'
-import { RecordStore } from '../../sync/record/recordStore.ts'
+import { loadRecord } from '../../sync/record/recordStore.ts'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
@@ -31,8 +31,7 @@ export function DiscardButton({ me, newer }: { me: Me; newer: Newer }): ReactNod
 export function KeptDialog({ me, newer, onClose }: { me: Me; newer: Newer; onClose: () => void }): ReactNode {
   const words = useMessages(newerWords)
   const { data: names } = useServerData(`names ${newer.plan}`, async () => {
-    const store = new RecordStore(me.user.id, newer.plan)
-    const stored = await store.load(Number.MAX_SAFE_INTEGER).finally(() => store.close())
+    const stored = await loadRecord(me.user.id, newer.plan, Number.MAX_SAFE_INTEGER)
     return new Map(stored.names.map(([id, name]) => [id, name]))
   })
   // The device has only the names that a screen has needed.

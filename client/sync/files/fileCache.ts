@@ -1,6 +1,6 @@
 import type { FileContent, FileHash } from '#shared/plan/files/file.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
-import { Idb, requestResult } from '../storage/idb.ts'
+import { getEntries, getEntry, Idb, type Mode, requestResult } from '../storage/idb.ts'
 import { fileStoreName } from '../storage/names.ts'
 
 const MAX_CACHE_BYTES = 200 * 1024 * 1024
@@ -9,14 +9,15 @@ const MAX_CACHE_BYTES = 200 * 1024 * 1024
 export type PendingUpload = { plan: PlanId; hash: FileHash }
 type Entry = { hash: FileHash; size: number; at: number }
 
-const all = <T>(tx: IDBTransaction, store: string): Promise<T[]> =>
-  requestResult(tx.objectStore(store).getAll() as IDBRequest<T[]>)
+const uploadsIn = (tx: IDBTransaction): Promise<PendingUpload[]> => getEntries(tx.objectStore('uploads'))
 
 /** Drops the oldest files beyond `maxBytes`, except those waiting for upload. */
 async function evict(tx: IDBTransaction, maxBytes = MAX_CACHE_BYTES): Promise<void> {
-  const queued = new Set((await all<PendingUpload>(tx, 'uploads')).map(({ hash }) => hash))
+  const queued = new Set((await uploadsIn(tx)).map(({ hash }) => hash))
   let total = 0
-  for (const { hash, size } of (await all<Entry>(tx, 'entries')).sort((a, b) => b.at - a.at)) {
+  for (const { hash, size } of (await getEntries<Entry>(tx.objectStore('entries'))).sort(
+    (a, b) => b.at - a.at,
+  )) {
     total += size
     if (total <= maxBytes || queued.has(hash)) continue
     tx.objectStore('entries').delete(hash)
@@ -39,10 +40,7 @@ class FileCache {
   }
 
   /** Null if the store failed. */
-  private run<T>(
-    mode: 'readonly' | 'readwrite',
-    work: (tx: IDBTransaction) => Promise<T>,
-  ): Promise<T | null> {
+  private run<T>(mode: Mode, work: (tx: IDBTransaction) => Promise<T>): Promise<T | null> {
     return this.db.run(mode, ['contents', 'entries', 'uploads'], work).catch((cause: unknown) => {
       console.warn('file cache:', cause)
       return null
@@ -50,8 +48,7 @@ class FileCache {
   }
 
   async get(hash: FileHash): Promise<FileContent | null> {
-    const read = (tx: IDBTransaction) =>
-      requestResult(tx.objectStore('contents').get(hash) as IDBRequest<FileContent | undefined>)
+    const read = (tx: IDBTransaction) => getEntry<FileContent>(tx.objectStore('contents'), hash)
     return this.unstoredFiles.get(hash) ?? (await this.run('readonly', read)) ?? null
   }
 
@@ -86,7 +83,7 @@ class FileCache {
       await this.dequeue(plan, hash)
       if (!this.unstoredUploads.some((one) => one.hash === hash)) this.unstoredFiles.delete(hash)
       await this.run('readwrite', async (tx) => {
-        if ((await all<PendingUpload>(tx, 'uploads')).some((one) => one.hash === hash)) return
+        if ((await uploadsIn(tx)).some((one) => one.hash === hash)) return
         for (const store of ['entries', 'contents']) tx.objectStore(store).delete(hash)
       })
     }
@@ -103,7 +100,7 @@ class FileCache {
 
   /** The whole queue. */
   async uploads(): Promise<PendingUpload[]> {
-    const stored = (await this.run('readonly', (tx) => all<PendingUpload>(tx, 'uploads'))) ?? []
+    const stored = (await this.run('readonly', uploadsIn)) ?? []
     return [...stored, ...this.unstoredUploads]
   }
 

@@ -2,10 +2,11 @@
 import { PlanId, type UserId } from '#shared/plan/ids.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
 import { announceKept } from '../record/lostStore.ts'
+import { loadRecord } from '../record/recordStore.ts'
 import { readCachedBaseline } from '../storage/baselineCache.ts'
 import { type KnownPlan, knownPlans, pendingCreations } from '../storage/deviceIndex.ts'
 import type { SavedPlan } from './savedPlan.ts'
-import { type DeviceStore, loadRecord, STORES } from './stores.ts'
+import { type DeviceStore, STORES } from './stores.ts'
 import { hasWork, sumWork, type UnsentCounts } from './work.ts'
 
 /** `known` is its entry in the index. A plan has none if only its progress was shown here, or the entry was dropped. */

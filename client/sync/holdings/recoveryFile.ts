@@ -17,10 +17,10 @@ import {
   writeRecoveryFile,
 } from '#shared/wire/recoveryFile.ts'
 import { fileCache } from '../files/fileCache.ts'
+import { loadRecord } from '../record/recordStore.ts'
 import { readMembers } from '../storage/heldFacts.ts'
 import { exportHolding, holdingsOf } from './holdings.ts'
 import type { SavedPlan } from './savedPlan.ts'
-import { loadRecord } from './stores.ts'
 import { hasWork } from './work.ts'
 
 /** The images in a plan's texts, and the attachments of its events. */

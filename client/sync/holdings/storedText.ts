@@ -4,16 +4,19 @@ import * as Y from 'yjs'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { hasPendingUpdates } from '#shared/text/yjsInternals.ts'
 import { creationOf } from '../storage/deviceIndex.ts'
-import { commitEarly, requestResult } from '../storage/idb.ts'
+import { commitEarly, type Mode, thenClose } from '../storage/idb.ts'
 import { type MergeReport, readReport } from '../storage/mergeReport.ts'
 import type { SetAsideRecord } from '../storage/setAsideRecord.ts'
 import {
+  ALL_STORES,
   isPendingRow,
   type CopyMeta,
   openPlanDatabase,
   readMeta,
   readRows,
+  readSetAside,
   type UpdateRow,
+  writeMeta,
 } from '../storage/rows.ts'
 import { docOf, mergeAll } from '../yjs/updates.ts'
 import type { SavedPlan } from './savedPlan.ts'
@@ -26,22 +29,17 @@ async function readAll(tx: IDBTransaction): Promise<LocalText> {
     readRows(tx),
     readMeta(tx),
     readReport(tx),
-    requestResult(tx.objectStore('aside').getAll() as IDBRequest<SetAsideRecord[]>),
+    readSetAside(tx),
   ])
   return { rows, meta, report, aside }
 }
 
-type Mode = 'readonly' | 'readwrite'
-
-function run<T>(
+const run = <T>(
   user: UserId,
   plan: PlanId,
   mode: Mode,
   work: (tx: IDBTransaction) => Promise<T>,
-): Promise<T> {
-  const db = openPlanDatabase(user, plan)
-  return db.run(mode, ['rows', 'meta', 'aside'], work).finally(() => db.close())
-}
+): Promise<T> => thenClose(openPlanDatabase(user, plan), (db) => db.run(mode, ALL_STORES, work))
 
 /** Runs `work` in the transaction that has read everything. */
 export const withLocalText = <T>(
@@ -50,6 +48,9 @@ export const withLocalText = <T>(
   mode: Mode,
   work: (stored: LocalText, tx: IDBTransaction) => T | Promise<T>,
 ): Promise<T> => run(user, plan, mode, async (tx) => work(await readAll(tx), tx))
+
+export const changeMeta = (user: UserId, plan: PlanId, change: Partial<CopyMeta>): Promise<void> =>
+  run(user, plan, 'readwrite', async (tx) => writeMeta(tx, { ...(await readMeta(tx)), ...change }))
 
 /** Commits at once: keystrokes wait behind a read, and would be lost with it if the tab closed. */
 export const readStored = (user: UserId, plan: PlanId): Promise<LocalText> =>
@@ -112,7 +113,7 @@ export async function exportText(user: UserId, plan: PlanId): Promise<Partial<Sa
 /** Starts a new generation instead of deleting the database, so that a tab with the plan open stops writing to it. */
 function clear(tx: IDBTransaction, { generation }: CopyMeta, standing: CopyMeta['standing']): void {
   for (const store of tx.objectStoreNames) tx.objectStore(store).clear()
-  tx.objectStore('meta').put({ generation: generation + 1, standing } satisfies CopyMeta, 'meta')
+  writeMeta(tx, { generation: generation + 1, standing })
 }
 
 export const forgetText = (user: UserId, plan: PlanId): Promise<void> =>

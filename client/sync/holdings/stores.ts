@@ -9,7 +9,7 @@ import { isErasure } from '#shared/record/erasable.ts'
 import { fileCache } from '../files/fileCache.ts'
 import { readDrafts } from '../record/privateCopyStore.ts'
 import { changeKept, type KeptEvent, readKept } from '../record/lostStore.ts'
-import { RecordStore, type StoredRecord } from '../record/recordStore.ts'
+import { loadRecord, withRecord } from '../record/recordStore.ts'
 import { cachedRoots, deleteBaseline } from '../storage/baselineCache.ts'
 import {
   creationOf,
@@ -44,11 +44,6 @@ export type DeviceStore = {
 
 const nothing = async (): Promise<object> => ({})
 const none = async (): Promise<PlanId[]> => []
-
-export function loadRecord(user: UserId, plan: PlanId | null, fromSeq = 0): Promise<StoredRecord> {
-  const store = new RecordStore(user, plan)
-  return store.load(fromSeq).finally(() => store.close())
-}
 
 const lostIn = async (user: UserId, plan: PlanId): Promise<KeptEvent[]> =>
   (await readKept(user)).find((one) => one.plan === plan)?.events.filter(({ isQuiet }) => !isQuiet) ?? []
@@ -93,10 +88,7 @@ export const STORES: readonly DeviceStore[] = [
       return { events, unsent: waiting, drafts: words }
     },
     forget: (user, plan) => deleteDatabase(names.recordStoreName(user, plan)),
-    forgetSaved(user, plan) {
-      const store = new RecordStore(user, plan)
-      return store.forgetAccepted().finally(() => store.close())
-    },
+    forgetSaved: (user, plan) => withRecord(user, plan, (store) => store.forgetAccepted()),
   },
   {
     name: names.draftStoreName,

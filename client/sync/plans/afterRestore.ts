@@ -1,4 +1,5 @@
 /** What this device holds that a restore or a recovery took from the server (RULES J13). */
+import { toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
@@ -7,13 +8,12 @@ import { planApi } from '#shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'
 import { fileCache } from '../files/fileCache.ts'
 import { forgetPlan, holdingsOf } from '../holdings/holdings.ts'
-import { readStoredDocs, withLocalText } from '../holdings/storedText.ts'
+import { changeMeta, readStoredDocs } from '../holdings/storedText.ts'
 import { loadEngine } from '../merge/loadEngine.ts'
 import type { CopyOwner } from '../planSession.ts'
 import { checkAbsence } from '../record/absence.ts'
 import { announceKept, changeKept, type KeptEvent, readKept } from '../record/lostStore.ts'
 import { refreshStoredRecord } from '../record/storedRecord.ts'
-import { base64 } from '../session/sendCreations.ts'
 import { cachedRoots } from '../storage/baselineCache.ts'
 import { type Absence, knownPlans } from '../storage/deviceIndex.ts'
 import { syncClosedPlan } from './sendUnsynced.ts'
@@ -73,12 +73,9 @@ export async function uploadAgain(me: CopyOwner, plan: PlanId): Promise<void> {
   if (doc === null) throw new Error('the text is not on this device')
   const first = Y.encodeStateAsUpdate(doc)
   await fileCache(user).enqueue(plan, filesInUpdate(first))
-  const { created } = await call(planApi.create, { body: { id: plan, first: base64(first) }, from: user })
+  const { created } = await call(planApi.create, { body: { id: plan, first: toBase64(first) }, from: user })
   // If a colleague was first, the old epoch has this copy set aside and compared with theirs.
-  if (created)
-    await withLocalText(user, plan, 'readwrite', ({ meta }, tx) => {
-      tx.objectStore('meta').put({ ...meta, standing: null, gone: false }, 'meta')
-    })
+  if (created) await changeMeta(user, plan, { standing: null, gone: false })
   await syncClosedPlan(me, plan, new AbortController().signal)
   await checkAbsence(user, plan)
 }

@@ -23,7 +23,7 @@ import {
   saveKnownPlan,
   settleCreation,
 } from '../storage/deviceIndex.ts'
-import { deleteDatabase } from '../storage/idb.ts'
+import { deleteDatabase, thenClose } from '../storage/idb.ts'
 import { openPlanDatabase, type UpdateRow } from '../storage/rows.ts'
 import { planStoreName } from '../storage/names.ts'
 import { newId } from '../../lib/newId.ts'
@@ -84,11 +84,9 @@ export async function createPlan(
 async function keep(me: CopyOwner, creation: Creation, period: PlanRow['period']): Promise<void> {
   const { plan, first, title, createdAt } = creation
   await saveCreation(me.user.id, creation)
-  const db = openPlanDatabase(me.user.id, plan)
   const row: UpdateRow = { key: plan, update: first, pending: true, places: [] }
-  await db.run('readwrite', 'rows', async (tx) => {
-    tx.objectStore('rows').put(row)
-  })
-  db.close()
+  await thenClose(openPlanDatabase(me.user.id, plan), (db) =>
+    db.inStore('readwrite', 'rows', (rows) => void rows.put(row)),
+  )
   await saveKnownPlan(me.user.id, { plan, title, stage: 'draft', openedAt: createdAt, period })
 }

@@ -8,7 +8,7 @@ import type { Me } from '#shared/wire/api.ts'
 import { savedDoc } from '../holdings/readSavedFile.ts'
 import type { SavedPlan } from '../holdings/savedPlan.ts'
 import { withLocalText } from '../holdings/storedText.ts'
-import { requestResult } from '../storage/idb.ts'
+import { getEntry } from '../storage/idb.ts'
 import type { UpdateRow } from '../storage/rows.ts'
 import { contains, docOf, mergeAll, type ClockSpan } from '../yjs/updates.ts'
 
@@ -16,8 +16,7 @@ import { contains, docOf, mergeAll, type ClockSpan } from '../yjs/updates.ts'
 const IMPORTED_EDITS = 'importedEdits.1'
 
 const readImported = async (tx: IDBTransaction): Promise<Uint8Array[]> =>
-  (await requestResult(tx.objectStore('meta').get(IMPORTED_EDITS) as IDBRequest<Uint8Array[] | undefined>)) ??
-  []
+  (await getEntry<Uint8Array[]>(tx.objectStore('meta'), IMPORTED_EDITS)) ?? []
 
 export async function rememberImported(tx: IDBTransaction, rows: readonly UpdateRow[]): Promise<void> {
   const updates = [...(await readImported(tx)), ...rows.map(({ update }) => update)]

@@ -6,7 +6,7 @@ import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
 import { type Holding, holdingsOf } from '../holdings/holdings.ts'
-import { withLocalText } from '../holdings/storedText.ts'
+import { changeMeta } from '../holdings/storedText.ts'
 import { hasWork, NO_WORK, type UnsentCounts } from '../holdings/work.ts'
 import { checkAbsence } from '../record/absence.ts'
 import { forgetRecord } from '../record/unsent.ts'
@@ -134,6 +134,4 @@ async function refresh(
 
 /** So that a recovery from this device's file does not bring the plan back. */
 const markDeleted = (user: UserId, plan: PlanId): Promise<void> =>
-  withLocalText(user, plan, 'readwrite', ({ meta }, tx) => {
-    tx.objectStore('meta').put({ ...meta, gone: true }, 'meta')
-  }).catch((cause: unknown) => console.warn('home:', cause))
+  changeMeta(user, plan, { gone: true }).catch((cause: unknown) => console.warn('home:', cause))

@@ -9,7 +9,7 @@ import type { SavedPlan } from '../holdings/savedPlan.ts'
 import { readStoredDocs, withLocalText } from '../holdings/storedText.ts'
 import { saveCreation } from '../storage/deviceIndex.ts'
 import type { SetAsideRecord } from '../storage/setAsideRecord.ts'
-import { isPendingRow, type CopyMeta, type UpdateRow } from '../storage/rows.ts'
+import { isPendingRow, type UpdateRow, writeMeta } from '../storage/rows.ts'
 import { changedBlockIds } from '../yjs/changedBlocks.ts'
 import { contains } from '../yjs/updates.ts'
 import { rememberImported, withDelivered } from './deliveredEdits.ts'
@@ -26,6 +26,10 @@ const OTHER_HISTORY = 'imported'
 /** Whether a plan that the server lacks was created on the file's device, and never reached a server. */
 export const isNewPlan = ({ unsynced, epoch, row, events }: SavedPlan): boolean =>
   unsynced !== undefined && epoch === undefined && row === undefined && events.length === 0
+
+function conflictRecord(base: Uint8Array | null, mine: Uint8Array): SetAsideRecord {
+  return { id: newId(), at: Date.now(), reason: 'conflict', base, mine, keys: [], done: [] }
+}
 
 function pendingRow(text: string, unsynced: string): UpdateRow {
   const doc = savedDoc(text)
@@ -55,9 +59,7 @@ async function adoptCopy(
   if (isNew) await saveCreation(user, { plan, first: base, title, createdAt: Date.now(), refused: null })
   await withLocalText(user, plan, 'readwrite', async ({ rows, meta }, tx) => {
     if (presence === 'visible' ? rows.some(isPendingRow) : rows.length > 0) {
-      const mine = fromBase64(unsynced ?? text)
-      const record = { id: newId(), at: Date.now(), base: unsynced ? base : null, mine, keys: [], done: [] }
-      tx.objectStore('aside').put({ ...record, reason: 'conflict' } satisfies SetAsideRecord)
+      tx.objectStore('aside').put(conflictRecord(unsynced ? base : null, fromBase64(unsynced ?? text)))
       return
     }
     tx.objectStore('rows').clear()
@@ -69,8 +71,7 @@ async function adoptCopy(
       schema: SCHEMA_VERSION,
       mayWrite: true,
     }
-    const next: CopyMeta = { generation: meta.generation + 1, standing: isNew ? null : { ...access, epoch } }
-    tx.objectStore('meta').put(next, 'meta')
+    writeMeta(tx, { generation: meta.generation + 1, standing: isNew ? null : { ...access, epoch } })
     await rememberImported(tx, edits)
   })
 }
@@ -110,16 +111,7 @@ export async function textImportPieces(
       : null
   const store = async (): Promise<void> => {
     // The merge starts after the repeated deletions, so it leaves them to their author.
-    if (repeated !== null)
-      await offer({
-        id: newId(),
-        at: Date.now(),
-        reason: 'conflict',
-        base: fromBase64(base),
-        mine: repeated,
-        keys: [],
-        done: [],
-      })
+    if (repeated !== null) await offer(conflictRecord(fromBase64(base), repeated))
     await adoptCopy(me, saved, repeated === null ? base : toBase64(repeated), presence, epoch)
   }
   return [{ key: unsynced ?? text, store }, ...pieces]

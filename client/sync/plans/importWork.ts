@@ -20,13 +20,12 @@ import type { SavedFile } from '../holdings/readSavedFile.ts'
 import { savedPlanFiles } from '../holdings/recoveryFile.ts'
 import type { SavedPlan } from '../holdings/savedPlan.ts'
 import { withLocalText } from '../holdings/storedText.ts'
-import { loadRecord } from '../holdings/stores.ts'
 import { checkAbsence } from '../record/absence.ts'
 import { PrivateCopyStore } from '../record/privateCopyStore.ts'
 import { keepLost } from '../record/lostStore.ts'
-import { RecordStore } from '../record/recordStore.ts'
+import { loadRecord, withRecord } from '../record/recordStore.ts'
 import { knownPlans, saveKnownPlan } from '../storage/deviceIndex.ts'
-import { requestResult } from '../storage/idb.ts'
+import { getEntry, thenClose } from '../storage/idb.ts'
 import { isNewPlan, type ImportPiece, type PlanVisibility, textImportPieces } from './importText.ts'
 import { syncClosedPlan } from './sendUnsynced.ts'
 
@@ -62,15 +61,6 @@ export const countDecisions = ({ plans }: SavedFile): number =>
     saved.unsent.filter((event) => !isCarried(event, saved) && event.body.kind !== 'consultation-read'),
   ).length
 
-async function withRecord(
-  user: UserId,
-  plan: PlanId,
-  work: (store: RecordStore) => Promise<void>,
-): Promise<void> {
-  const store = new RecordStore(user, plan)
-  await work(store).finally(() => store.close())
-}
-
 async function recordPieces(
   user: UserId,
   saved: SavedPlan,
@@ -105,12 +95,10 @@ async function recordPieces(
     }),
     ...suggesting.map(({ base, edits, ...draft }) => ({
       key: draft.id + edits,
-      store: () => {
-        const store = new PrivateCopyStore(user, plan)
-        return store
-          .save({ ...draft, base: fromBase64(base) }, uint32(), fromBase64(edits))
-          .finally(() => store.close())
-      },
+      store: () =>
+        thenClose(new PrivateCopyStore(user, plan), (store) =>
+          store.save({ ...draft, base: fromBase64(base) }, uint32(), fromBase64(edits)),
+        ),
     })),
   ]
 }
@@ -130,7 +118,7 @@ async function sync(me: Me, plan: PlanId): Promise<void> {
 }
 
 const readImported = async (tx: IDBTransaction): Promise<string[]> =>
-  (await requestResult(tx.objectStore('meta').get(IMPORTED) as IDBRequest<string[] | undefined>)) ?? []
+  (await getEntry<string[]>(tx.objectStore('meta'), IMPORTED)) ?? []
 
 /** Queues only the files of unsent work. The server asks for others that it has lost. */
 async function storeFiles(user: UserId, saved: SavedPlan, files: SavedFile['files']): Promise<void> {

@@ -10,14 +10,15 @@ import {
   knownPlans,
   saveKnownPlan,
 } from '../storage/deviceIndex.ts'
+import { thenClose } from '../storage/idb.ts'
 import { openPlanDatabase, readMeta } from '../storage/rows.ts'
 import { announceKept } from './lostStore.ts'
 
 /** The epoch in which this device last opened the plan's text. */
 async function epochOf(user: UserId, plan: PlanId): Promise<string | undefined> {
-  const db = openPlanDatabase(user, plan)
-  const meta = await db.run('readonly', 'meta', readMeta).catch(() => null)
-  db.close()
+  const meta = await thenClose(openPlanDatabase(user, plan), (db) =>
+    db.run('readonly', 'meta', readMeta),
+  ).catch(() => null)
   return meta?.standing?.epoch
 }
 

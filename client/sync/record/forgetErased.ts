@@ -6,12 +6,11 @@ import { compactStorage } from '../storage/compact.ts'
 import { knownPlans } from '../storage/deviceIndex.ts'
 import { forgetPeople } from '../storage/heldFacts.ts'
 import { readKept } from './lostStore.ts'
-import { RecordStore } from './recordStore.ts'
+import { withRecord } from './recordStore.ts'
 import { refreshStoredRecord } from './storedRecord.ts'
 
 async function forgetNames(user: UserId, plan: PlanId, people: readonly UserId[]): Promise<void> {
-  const store = new RecordStore(user, plan)
-  await store.deleteNames(people).finally(() => store.close())
+  await withRecord(user, plan, (store) => store.deleteNames(people))
   const cached = await readCachedBaseline(user, plan)
   if (cached?.roster.some(({ id }) => people.includes(id)))
     await saveBaseline(user, plan, {

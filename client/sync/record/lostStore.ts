@@ -2,27 +2,19 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { LostEvent } from '#shared/record/lost.ts'
 import { createObservable } from '../../lib/observable.ts'
-import { Idb, requestResult } from '../storage/idb.ts'
+import { getEntries, getEntry, inSoleStore, type Mode, type StoreWork } from '../storage/idb.ts'
 import { lostStoreName } from '../storage/names.ts'
 
 /** `isQuiet` marks an erasure whose content has not come back, which needs no notice. */
 export type KeptEvent = LostEvent & { isQuiet?: boolean }
 export type KeptEvents = { plan: PlanId; events: KeptEvent[] }
 
-const STORE = 'plans'
-
 /** Counts this tab's changes to what the notices show. */
 export const keptChanges = createObservable(0)
 export const announceKept = (): void => keptChanges.set(keptChanges.get() + 1)
 
-function run<T>(
-  user: UserId,
-  mode: 'readonly' | 'readwrite',
-  work: (store: IDBObjectStore) => Promise<T>,
-): Promise<T> {
-  const db = new Idb(lostStoreName(user), (created) => created.createObjectStore(STORE, { keyPath: 'plan' }))
-  return db.run(mode, STORE, (tx) => work(tx.objectStore(STORE))).finally(() => db.close())
-}
+const run = <T>(user: UserId, mode: Mode, work: StoreWork<T>): Promise<T> =>
+  inSoleStore([lostStoreName(user), 'plans', { keyPath: 'plan' }], mode, work)
 
 /** Lost events that the store has not taken yet. They are read and offered like the stored ones. */
 const unstored = new Map<UserId, Map<PlanId, KeptEvent[]>>()
@@ -40,11 +32,12 @@ function joined(events: readonly KeptEvent[] = [], more: readonly KeptEvent[] = 
 
 /** If the store fails, only those that are still in memory. */
 export async function readKept(user: UserId): Promise<KeptEvents[]> {
-  const read = (store: IDBObjectStore): Promise<KeptEvents[]> =>
-    requestResult(store.getAll() as IDBRequest<KeptEvents[]>)
   const held = new Map(unstoredOf(user))
   const all = new Map(
-    (await run(user, 'readonly', read).catch(() => [])).map(({ plan, events }) => [plan, events]),
+    (await run(user, 'readonly', getEntries<KeptEvents>).catch(() => [])).map(({ plan, events }) => [
+      plan,
+      events,
+    ]),
   )
   for (const [plan, events] of held) if (events.length > 0) all.set(plan, joined(all.get(plan), events))
   return Array.from(all, ([plan, events]) => ({ plan, events }))
@@ -61,7 +54,7 @@ export async function changeKept(
   const changed = held.length === 0 ? held : change(held)
   plans.set(plan, changed)
   const events = await run(user, 'readwrite', async (store) => {
-    const stored = await requestResult(store.get(plan) as IDBRequest<KeptEvents | undefined>)
+    const stored = await getEntry<KeptEvents>(store, plan)
     const all = change(joined(stored?.events, held))
     if (all.length === 0) store.delete(plan)
     else store.put({ plan, events: all })

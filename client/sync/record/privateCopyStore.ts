@@ -1,5 +1,5 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
-import { Idb, requestResult } from '../storage/idb.ts'
+import { getEntries, Idb, requestResult, thenClose } from '../storage/idb.ts'
 import { draftStoreName } from '../storage/names.ts'
 
 /** A private copy of a plan: the Yjs state that was copied, and one update for each time that it was opened and edited. */
@@ -13,7 +13,7 @@ const ALL = [BASES, EDITS]
 const editKeys = (id: string): IDBKeyRange => IDBKeyRange.bound([id, 0], [id, Infinity])
 
 const readEdits = (tx: IDBTransaction, id: string): Promise<Uint8Array[]> =>
-  requestResult(tx.objectStore(EDITS).getAll(editKeys(id)) as IDBRequest<Uint8Array[]>)
+  getEntries<Uint8Array>(tx.objectStore(EDITS), editKeys(id))
 
 /** What one user has typed in a plan's 建议模式 and not submitted. */
 export class PrivateCopyStore {
@@ -64,10 +64,8 @@ export class PrivateCopyStore {
   }
 }
 
-export function readDrafts(user: UserId, plan: PlanId): Promise<StoredDraft[]> {
-  const store = new PrivateCopyStore(user, plan)
-  return store.loadAll().finally(() => store.close())
-}
+export const readDrafts = (user: UserId, plan: PlanId): Promise<StoredDraft[]> =>
+  thenClose(new PrivateCopyStore(user, plan), (store) => store.loadAll())
 
 /** False if the store fails. */
 export const hasDraft = async (user: UserId, plan: PlanId): Promise<boolean> =>

@@ -5,7 +5,15 @@ import { erasureIn } from '#shared/record/entries.ts'
 import type { ProposedEvent, RawEvent } from '#shared/record/events.ts'
 import type { Circle, ThreadAudience } from '#shared/record/roles.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
-import { commitEarly, Idb, requestResult } from '../storage/idb.ts'
+import {
+  commitEarly,
+  getEntries,
+  getEntry,
+  Idb,
+  type Mode,
+  requestResult,
+  thenClose,
+} from '../storage/idb.ts'
 import { formStoreName, recordStoreName } from '../storage/names.ts'
 
 /** An event in the outbox. */
@@ -93,13 +101,14 @@ export class RecordStore {
   /** Reads everything but the events before `fromSeq`. */
   load(fromSeq = 0): Promise<StoredRecord> {
     return this.run('readonly', ALL, async (tx) => {
-      const all = <T>(store: string, range: IDBKeyRange | null = null): Promise<T[]> =>
-        requestResult(tx.objectStore(store).getAll(range) as IDBRequest<T[]>)
       return {
-        events: await all<RawEvent>('events', fromSeq > 0 ? IDBKeyRange.lowerBound(fromSeq) : null),
-        waiting: await all<Waiting>('outbox'),
-        drafts: await all<RecordDraft>('drafts'),
-        names: await all<StoredName>('names'),
+        events: await getEntries<RawEvent>(
+          tx.objectStore('events'),
+          fromSeq > 0 ? IDBKeyRange.lowerBound(fromSeq) : undefined,
+        ),
+        waiting: await getEntries<Waiting>(tx.objectStore('outbox')),
+        drafts: await getEntries<RecordDraft>(tx.objectStore('drafts')),
+        names: await getEntries<StoredName>(tx.objectStore('names')),
       }
     })
   }
@@ -115,11 +124,11 @@ export class RecordStore {
       // Read up front: a year of reports would otherwise wait for two lookups each.
       const seqs = events.map(({ seq }) => seq).sort((a, b) => a - b)
       const range = IDBKeyRange.bound((seqs[0] ?? 0) - 1, seqs.at(-1) ?? 0)
-      const existing = await requestResult(store.getAll(range) as IDBRequest<RawEvent[]>)
+      const existing = await getEntries<RawEvent>(store, range)
       const hashes = new Map(events.map(({ seq, hash }) => [seq, hash]))
       if (existing.some(({ seq, hash }) => (hashes.get(seq) ?? previous ?? hash) !== hash)) return false
       const erasedHashes = new Set(existing.filter(({ body }) => body === null).map(({ hash }) => hash))
-      const outbox = await requestResult(tx.objectStore('outbox').getAll() as IDBRequest<Waiting[]>)
+      const outbox = await getEntries<Waiting>(tx.objectStore('outbox'))
       const waiting = new Set(outbox.map(({ id }) => id))
       for (const event of events) {
         // A slower tab must not write back a body that another tab has erased.
@@ -128,7 +137,7 @@ export class RecordStore {
         const erased = erasureIn(event)?.event
         if (erased === undefined) continue
         await dropDraftsOf(tx, erased)
-        const target = await requestResult(store.index('id').get(erased) as IDBRequest<RawEvent | undefined>)
+        const target = await getEntry<RawEvent>(store.index('id'), erased)
         if (target !== undefined) store.put({ ...target, body: null, salt: null, standIn: undefined })
       }
       return true
@@ -167,7 +176,7 @@ export class RecordStore {
     return this.run('readwrite', 'names', async (tx) => {
       const store = tx.objectStore('names')
       const current = new Set(members.map(([id]) => id))
-      for (const [id, name, circle] of await requestResult(store.getAll() as IDBRequest<StoredName[]>))
+      for (const [id, name, circle] of await getEntries<StoredName>(store))
         if (!current.has(id)) store.put([id, name, circle, true] satisfies StoredName, id)
       for (const member of members) store.put(member, member[0])
     })
@@ -193,7 +202,7 @@ export class RecordStore {
   }
 
   private run<T>(
-    mode: 'readonly' | 'readwrite',
+    mode: Mode,
     stores: string | string[],
     work: (tx: IDBTransaction) => Promise<T>,
   ): Promise<T> {
@@ -205,9 +214,19 @@ export class RecordStore {
   }
 }
 
+/** Uses the record of a plan that need not be open. */
+export const withRecord = <T>(
+  user: UserId,
+  plan: PlanId | null,
+  use: (store: RecordStore) => Promise<T>,
+): Promise<T> => thenClose(new RecordStore(user, plan), use)
+
+export const loadRecord = (user: UserId, plan: PlanId | null, fromSeq = 0): Promise<StoredRecord> =>
+  withRecord(user, plan, (store) => store.load(fromSeq))
+
 async function dropDraftsOf(tx: IDBTransaction, erased: EventId): Promise<void> {
   const drafts = tx.objectStore('drafts')
-  for (const { key, form } of await requestResult(drafts.getAll() as IDBRequest<RecordDraft[]>))
+  for (const { key, form } of await getEntries<RecordDraft>(drafts))
     if (key === editKey(erased) || form?.state?.source === erased) drafts.delete(key)
 }
 

@@ -31,7 +31,7 @@ type WatchOptions = {
 
 export class DivergenceDetector {
   private readonly options: WatchOptions
-  private timer: ReturnType<typeof setTimeout> | null = null
+  private timer: ReturnType<typeof setTimeout> | undefined
   /** Counts the document's changes. */
   private version = 0
   private asked: number | null = null
@@ -49,7 +49,7 @@ export class DivergenceDetector {
   }
 
   private later(wait: number): void {
-    if (this.timer !== null) clearTimeout(this.timer)
+    clearTimeout(this.timer)
     this.timer = setTimeout(() => this.ask(), wait + Math.random() * SPREAD_MS)
   }
 
@@ -83,7 +83,7 @@ export class DivergenceDetector {
   }
 
   close(): void {
-    if (this.timer !== null) clearTimeout(this.timer)
+    clearTimeout(this.timer)
     this.options.doc.off('update', this.onUpdate)
   }
 }

@@ -4,7 +4,7 @@ import { PlanId, type UserId } from '#shared/plan/ids.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
 import { readBaselineCopy } from '#shared/upgrade/baselines/steps.ts'
 import { KnownMember } from '#shared/wire/api.ts'
-import { Idb, requestResult } from './idb.ts'
+import { inSoleStore, type Mode, requestResult } from './idb.ts'
 import { baselineStoreName } from './names.ts'
 
 const Stored = z.object({ baseline: z.unknown(), roster: z.array(KnownMember) })
@@ -12,23 +12,10 @@ const Stored = z.object({ baseline: z.unknown(), roster: z.array(KnownMember) })
 /** An outdated baseline is shown until the server has sent its own. */
 export type CachedBaseline = { baseline: Baseline; roster: KnownMember[]; isOutdated?: boolean }
 
-const STORE = 'baselines'
-
-async function run(
-  user: UserId,
-  mode: 'readonly' | 'readwrite',
-  work: (store: IDBObjectStore) => IDBRequest,
-): Promise<unknown> {
-  const db = new Idb(baselineStoreName(user), (created) => created.createObjectStore(STORE))
-  try {
-    return await db.run(mode, STORE, (tx) => requestResult<unknown>(work(tx.objectStore(STORE))))
-  } catch (cause) {
-    console.warn('baseline cache:', cause)
-    return undefined
-  } finally {
-    db.close()
-  }
-}
+const run = (user: UserId, mode: Mode, work: (store: IDBObjectStore) => IDBRequest): Promise<unknown> =>
+  inSoleStore([baselineStoreName(user), 'baselines'], mode, (store) =>
+    requestResult<unknown>(work(store)),
+  ).catch((cause: unknown) => console.warn('baseline cache:', cause))
 
 /** Stored under the root. The key of an amendment holds the root's id. */
 export async function saveBaseline(user: UserId, plan: PlanId, cached: CachedBaseline): Promise<void> {

@@ -1,4 +1,4 @@
-import { deleteDatabase, Idb, requestResult } from './idb.ts'
+import { deleteDatabase, inSoleStore } from './idb.ts'
 
 const SCRATCH = ['gongni.scratch.1', 'gongni.scratch.2', 'gongni.scratch.3']
 
@@ -7,11 +7,7 @@ const SCRATCH = ['gongni.scratch.1', 'gongni.scratch.2', 'gongni.scratch.3']
  * does. The first deletion only moves the log into a table; the next ones merge that table with older ones.
  */
 export async function compactStorage(): Promise<void> {
-  for (const name of SCRATCH) {
-    const db = new Idb(name, (created) => created.createObjectStore('values'))
-    await db
-      .run('readwrite', 'values', (tx) => requestResult(tx.objectStore('values').put(0, 0)))
-      .finally(() => db.close())
-  }
+  for (const name of SCRATCH)
+    await inSoleStore([name, 'values'], 'readwrite', (store) => void store.put(0, 0))
   for (const name of SCRATCH) await deleteDatabase(name)
 }

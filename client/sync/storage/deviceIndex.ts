@@ -6,7 +6,7 @@ import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { mayCreatePlan } from '#shared/record/permissions.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import { Account, Me, type PlanRow } from '#shared/wire/api.ts'
-import { Idb, requestResult } from './idb.ts'
+import { getEntries, getEntry, Idb, type StoreWork } from './idb.ts'
 import { deviceName, indexName } from './names.ts'
 
 export type DeviceUser = {
@@ -51,46 +51,51 @@ const device = new Idb(deviceName(), (db) => {
 const indexes = new Map<UserId, Idb>()
 
 function indexOf(user: UserId): Idb {
-  let index = indexes.get(user)
-  if (index === undefined) {
-    index = new Idb(indexName(user), (db) => {
+  const index =
+    indexes.get(user) ??
+    new Idb(indexName(user), (db) => {
       db.createObjectStore('plans', { keyPath: 'plan' })
       db.createObjectStore('created', { keyPath: 'plan' })
     })
-    indexes.set(user, index)
-  }
+  indexes.set(user, index)
   return index
 }
 
-const unlessBroken = <T>(reading: Promise<T>, otherwise: T): Promise<T> =>
-  reading.catch((cause: unknown) => {
-    console.warn('device index:', cause)
-    return otherwise
-  })
+const logWarning = (cause: unknown): undefined => void console.warn('device index:', cause)
+
+/** Undefined if the store fails. */
+const read = <T>(db: Idb, store: string, work: StoreWork<T>): Promise<T | undefined> =>
+  db.inStore('readonly', store, work).catch(logWarning)
+
+const readList = async <T>(db: Idb, store: string): Promise<T[]> =>
+  (await read(db, store, getEntries<T>)) ?? []
+
+const write = (db: Idb, store: string, work: StoreWork<void>): Promise<void> =>
+  db.inStore('readwrite', store, work).catch(logWarning)
+
+const readMe = async (current: IDBObjectStore): Promise<Me | undefined> =>
+  Me.safeParse(await getEntry(current, 'me')).data
 
 const accountsIn = (me: Me | undefined): Account[] =>
   me === undefined ? [] : [Account.parse(me), ...(me.others ?? [])]
 
 const readStranded = async (current: IDBObjectStore): Promise<Account[]> =>
-  Account.array().safeParse(await requestResult<unknown>(current.get('stranded'))).data ?? []
+  Account.array().safeParse(await getEntry(current, 'stranded')).data ?? []
 
 /** Whether this is not the server, or not the history of its data, that signed the user in. */
 export const isOtherServer = (me: Me, server: Pick<Me, 'epoch' | 'installation'>): boolean =>
   me.epoch !== server.epoch || (me.installation ?? server.installation) !== server.installation
 
 /** Accounts on a server that another has replaced at this address. Their plans stay on offer until a sign-out. */
-export const strandedAccounts = (): Promise<Account[]> =>
-  unlessBroken(
-    device.run('readonly', 'current', (tx) => readStranded(tx.objectStore('current'))),
-    [],
-  )
+export const strandedAccounts = async (): Promise<Account[]> =>
+  (await read(device, 'current', readStranded)) ?? []
 
 /** Caches the signed-in user for offline starts. */
 export const saveMe = (me: Me): Promise<void> =>
-  unlessBroken(
-    device.run('readwrite', ['people', 'current'], async (tx) => {
+  device
+    .run('readwrite', ['people', 'current'], async (tx) => {
       const current = tx.objectStore('current')
-      const before = Me.safeParse(await requestResult<unknown>(current.get('me'))).data
+      const before = await readMe(current)
       const left = before !== undefined && isOtherServer(before, me) ? accountsIn(before) : []
       const stranded = new Map([...(await readStranded(current)), ...left].map((one) => [one.user.id, one]))
       for (const { user } of accountsIn(me)) stranded.delete(user.id)
@@ -99,25 +104,17 @@ export const saveMe = (me: Me): Promise<void> =>
       tx.objectStore('people').put(person)
       current.put(me, 'me')
       current.delete('ended')
-    }),
-    undefined,
-  )
+    })
+    .catch(logWarning)
 
 /** The person last signed in here, or null. */
-export const savedMe = (): Promise<Me | null> =>
-  unlessBroken(
-    device.run('readonly', 'current', async (tx) => {
-      const me = Me.safeParse(await requestResult<unknown>(tx.objectStore('current').get('me')))
-      return me.success ? me.data : null
-    }),
-    null,
-  )
+export const savedMe = async (): Promise<Me | null> => (await read(device, 'current', readMe)) ?? null
 
 /** Deliberate sign-out: clears the cached user. `epoch` is the server's, if it has told. */
 export const clearMe = (epoch?: string): Promise<void> =>
-  unlessBroken(
-    device.run('readwrite', ['people', 'current'], async (tx) => {
-      const me = Me.safeParse(await requestResult<unknown>(tx.objectStore('current').get('me'))).data
+  device
+    .run('readwrite', ['people', 'current'], async (tx) => {
+      const me = await readMe(tx.objectStore('current'))
       const stranded = await readStranded(tx.objectStore('current'))
       // The accounts of a server that was replaced keep everything.
       const saved = me === undefined || (epoch ?? me.epoch) !== me.epoch ? [] : accountsIn(me)
@@ -132,107 +129,52 @@ export const clearMe = (epoch?: string): Promise<void> =>
           savedIn: savedIn.get(user.id),
         } satisfies DeviceUser)
       tx.objectStore('current').clear()
-    }),
-    undefined,
-  )
+    })
+    .catch(logWarning)
 
 /** Session ended by the server: like `clearMe`, but records whose it was. */
 export const endSession = (): Promise<void> =>
-  unlessBroken(
-    device.run('readwrite', 'current', async (tx) => {
-      const current = tx.objectStore('current')
-      const me = Me.safeParse(await requestResult<unknown>(current.get('me')))
-      current.delete('me')
-      if (me.success) current.put({ user: me.data.user.id, name: me.data.user.name }, 'ended')
-    }),
-    undefined,
-  )
+  write(device, 'current', async (current) => {
+    const me = await readMe(current)
+    current.delete('me')
+    if (me !== undefined) current.put({ user: me.user.id, name: me.user.name }, 'ended')
+  })
 
 /** The user whose session the server ended, if nobody has signed in since. */
-export const expiredUser = (): Promise<DeviceUser | null> =>
-  unlessBroken(
-    device.run(
-      'readonly',
-      'current',
-      async (tx) =>
-        (await requestResult(tx.objectStore('current').get('ended') as IDBRequest<DeviceUser | undefined>)) ??
-        null,
-    ),
-    null,
-  )
+export const expiredUser = async (): Promise<DeviceUser | null> =>
+  (await read(device, 'current', (current) => getEntry<DeviceUser>(current, 'ended'))) ?? null
 
-export const deviceUsers = (): Promise<DeviceUser[]> =>
-  unlessBroken(
-    device.run('readonly', 'people', (tx) =>
-      requestResult(tx.objectStore('people').getAll() as IDBRequest<DeviceUser[]>),
-    ),
-    [],
-  )
+export const deviceUsers = (): Promise<DeviceUser[]> => readList(device, 'people')
 
 export const saveKnownPlan = (user: UserId, plan: KnownPlan): Promise<void> =>
-  unlessBroken(
-    indexOf(user).run('readwrite', 'plans', async (tx) => {
-      const plans = tx.objectStore('plans')
-      const known = await requestResult(plans.get(plan.plan) as IDBRequest<KnownPlan | undefined>)
-      plans.put({ ...known, ...plan })
-    }),
-    undefined,
-  )
+  write(indexOf(user), 'plans', async (plans) => {
+    plans.put({ ...(await getEntry<KnownPlan>(plans, plan.plan)), ...plan })
+  })
 
-export const knownPlans = (user: UserId): Promise<KnownPlan[]> =>
-  unlessBroken(
-    indexOf(user).run('readonly', 'plans', (tx) =>
-      requestResult(tx.objectStore('plans').getAll() as IDBRequest<KnownPlan[]>),
-    ),
-    [],
-  )
+export const knownPlans = (user: UserId): Promise<KnownPlan[]> => readList(indexOf(user), 'plans')
 
 export const deleteKnownPlan = (user: UserId, plan: PlanId): Promise<void> =>
-  unlessBroken(
-    indexOf(user).run('readwrite', 'plans', async (tx) => {
-      tx.objectStore('plans').delete(plan)
-    }),
-    undefined,
-  )
+  write(indexOf(user), 'plans', (plans) => void plans.delete(plan))
 
 /** Stores a pending creation without overwriting an existing one. Rejects if the store fails. */
 export const saveCreation = (user: UserId, creation: Creation): Promise<void> =>
-  indexOf(user).run('readwrite', 'created', async (tx) => {
-    const created = tx.objectStore('created')
-    if ((await requestResult<unknown>(created.get(creation.plan))) === undefined) created.put(creation)
+  indexOf(user).inStore('readwrite', 'created', async (created) => {
+    if ((await getEntry(created, creation.plan)) === undefined) created.put(creation)
   })
 
 /** Rejects if the store fails. */
-export const readCreation = (user: UserId, plan: PlanId): Promise<Creation | null> =>
-  indexOf(user).run(
-    'readonly',
-    'created',
-    async (tx) =>
-      (await requestResult(tx.objectStore('created').get(plan) as IDBRequest<Creation | undefined>)) ?? null,
-  )
+export const readCreation = async (user: UserId, plan: PlanId): Promise<Creation | null> =>
+  (await indexOf(user).inStore('readonly', 'created', (created) => getEntry<Creation>(created, plan))) ?? null
 
-export const creationOf = (user: UserId, plan: PlanId): Promise<Creation | null> =>
-  unlessBroken(readCreation(user, plan), null)
+export const creationOf = async (user: UserId, plan: PlanId): Promise<Creation | null> =>
+  (await readCreation(user, plan).catch(logWarning)) ?? null
 
-export const pendingCreations = (user: UserId): Promise<Creation[]> =>
-  unlessBroken(
-    indexOf(user).run('readonly', 'created', (tx) =>
-      requestResult(tx.objectStore('created').getAll() as IDBRequest<Creation[]>),
-    ),
-    [],
-  )
+export const pendingCreations = (user: UserId): Promise<Creation[]> => readList(indexOf(user), 'created')
 
 /** Removes a confirmed creation (`null`), or records its refusal. */
 export const settleCreation = (user: UserId, plan: PlanId, refused: RefusalCode | null): Promise<void> =>
-  unlessBroken(
-    indexOf(user).run('readwrite', 'created', async (tx) => {
-      const created = tx.objectStore('created')
-      if (refused === null) {
-        created.delete(plan)
-        return
-      }
-      const creation = await requestResult(created.get(plan) as IDBRequest<Creation | undefined>)
-      if (creation !== undefined) created.put({ ...creation, refused })
-    }),
-    undefined,
-  )
+  write(indexOf(user), 'created', async (created) => {
+    if (refused === null) return void created.delete(plan)
+    const creation = await getEntry<Creation>(created, plan)
+    if (creation !== undefined) created.put({ ...creation, refused })
+  })

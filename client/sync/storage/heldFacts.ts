@@ -1,22 +1,14 @@
 /** What a recovery needs besides texts and records: the member list, and each plan's origin and seal. */
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { HeldFacts, HeldMembers } from '#shared/wire/recoveryFile.ts'
-import { Idb, requestResult } from './idb.ts'
+import { inSoleStore, type Mode, requestResult } from './idb.ts'
 import { factStoreName } from './names.ts'
-
-const STORE = 'facts'
 
 /** `asOf` tells whether the seal must be fetched again. */
 export type StoredFacts = HeldFacts & { asOf: string }
 
-async function run<T>(
-  user: UserId,
-  mode: 'readonly' | 'readwrite',
-  work: (store: IDBObjectStore) => IDBRequest<T>,
-): Promise<T> {
-  const db = new Idb(factStoreName(user), (created) => created.createObjectStore(STORE))
-  return db.run(mode, STORE, (tx) => requestResult(work(tx.objectStore(STORE)))).finally(() => db.close())
-}
+const run = <T>(user: UserId, mode: Mode, work: (store: IDBObjectStore) => IDBRequest<T>): Promise<T> =>
+  inSoleStore([factStoreName(user), 'facts'], mode, (store) => requestResult(work(store)))
 
 export const readMembers = (user: UserId): Promise<HeldMembers | undefined> =>
   run<HeldMembers | undefined>(user, 'readonly', (store) => store.get('members'))

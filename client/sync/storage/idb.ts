@@ -7,8 +7,12 @@
  */
 export type Durability = 'strict' | 'relaxed'
 
+export type Mode = 'readonly' | 'readwrite'
+
 /** Creates the stores of a new database. */
 export type Upgrade = (db: IDBDatabase) => void
+
+export type StoreWork<T> = (store: IDBObjectStore) => T | Promise<T>
 
 /** The result of one request inside a transaction. */
 export const requestResult = <T>(request: IDBRequest<T>): Promise<T> =>
@@ -16,6 +20,18 @@ export const requestResult = <T>(request: IDBRequest<T>): Promise<T> =>
     request.addEventListener('success', () => resolve(request.result))
     request.addEventListener('error', () => reject(asError(request.error)))
   })
+
+export const getEntry = <T>(source: IDBObjectStore | IDBIndex, key: IDBValidKey): Promise<T | undefined> =>
+  requestResult(source.get(key) as IDBRequest<T | undefined>)
+
+export const getEntries = <T>(store: IDBObjectStore, keys?: IDBKeyRange): Promise<T[]> =>
+  requestResult(store.getAll(keys) as IDBRequest<T[]>)
+
+/** Uses a database or a store once, and then closes it. */
+export const thenClose = <Db extends { close: () => unknown }, T>(
+  db: Db,
+  use: (db: Db) => Promise<T>,
+): Promise<T> => use(db).finally(() => db.close())
 
 const asError = (cause: unknown): Error =>
   cause instanceof Error ? cause : new Error('IndexedDB failed', { cause })
@@ -108,7 +124,7 @@ export class Idb {
 
   /** Runs a transaction and resolves with the result of `work` after commit. If `work` throws, nothing is written. */
   run<T>(
-    mode: 'readonly' | 'readwrite',
+    mode: Mode,
     stores: string | string[],
     work: (tx: IDBTransaction) => Promise<T>,
     durability: Durability = 'strict',
@@ -133,11 +149,26 @@ export class Idb {
     return this.open().then(attempt)
   }
 
+  /** `run` on one object store. */
+  inStore<T>(mode: Mode, name: string, work: StoreWork<T>): Promise<T> {
+    return this.run(mode, name, async (tx) => work(tx.objectStore(name)))
+  }
+
   close(): void {
     this.closed = true
     this.release()
   }
 }
+
+/** Runs one transaction on a database that has one object store. */
+export const inSoleStore = <T>(
+  [database, name, options]: [string, string, IDBObjectStoreParameters?],
+  mode: Mode,
+  work: StoreWork<T>,
+): Promise<T> =>
+  thenClose(new Idb(database, (created) => created.createObjectStore(name, options)), (db) =>
+    db.inStore(mode, name, work),
+  )
 
 async function complete<T>(tx: IDBTransaction, work: (tx: IDBTransaction) => Promise<T>): Promise<T> {
   const committed = new Promise<void>((resolve, reject) => {

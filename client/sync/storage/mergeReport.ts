@@ -1,6 +1,6 @@
 import type { EventId } from '#shared/plan/ids.ts'
 import type { ProposedEvent } from '#shared/record/events.ts'
-import { requestResult } from './idb.ts'
+import { getEntry } from './idb.ts'
 
 /** The conflicts that a merge opened. `merged` is above 0 if it applied any of this person's edits. */
 export type MergeSummary = { merged: number; conflicts: readonly EventId[] }
@@ -19,7 +19,7 @@ const KEY = 'merge-report.1'
 export const NO_REPORT: MergeReport = { summary: null, events: [] }
 
 export const readReport = async (tx: IDBTransaction): Promise<MergeReport> =>
-  (await requestResult(tx.objectStore('meta').get(KEY) as IDBRequest<MergeReport | undefined>)) ?? NO_REPORT
+  (await getEntry<MergeReport>(tx.objectStore('meta'), KEY)) ?? NO_REPORT
 
 export function writeMergeReport(tx: IDBTransaction, report: MergeReport): void {
   tx.objectStore('meta').put(report, KEY)

@@ -1,6 +1,6 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { AccessMessage } from '#shared/wire/messages.ts'
-import { Idb, requestResult } from './idb.ts'
+import { getEntries, getEntry, Idb } from './idb.ts'
 import { mergeAll } from '../yjs/updates.ts'
 import { planStoreName } from './names.ts'
 import type { SetAsideRecord } from './setAsideRecord.ts'
@@ -47,7 +47,7 @@ export const ALL_STORES = [...ROWS, 'aside']
 
 /** Undefined in a database that no session has loaded since it was created, or since the browser cleared it. */
 export const readStoredMeta = (tx: IDBTransaction): Promise<CopyMeta | undefined> =>
-  requestResult(tx.objectStore('meta').get('meta') as IDBRequest<CopyMeta | undefined>)
+  getEntry<CopyMeta>(tx.objectStore('meta'), 'meta')
 
 export const readMeta = async (tx: IDBTransaction): Promise<CopyMeta> =>
   (await readStoredMeta(tx)) ?? INITIAL_META
@@ -60,7 +60,7 @@ export function writeMeta(tx: IDBTransaction, meta: CopyMeta): void {
 export async function readRows(tx: IDBTransaction, keys?: IDBKeyRange): Promise<UpdateRow[]> {
   const [meta, rows] = await Promise.all([
     readStoredMeta(tx),
-    requestResult(tx.objectStore('rows').getAll(keys) as IDBRequest<UpdateRow[]>),
+    getEntries<UpdateRow>(tx.objectStore('rows'), keys),
   ])
   return rows.filter(({ generation }) => generation === undefined || generation === meta?.generation)
 }
@@ -70,7 +70,7 @@ export const readLooseRows = (tx: IDBTransaction): Promise<UpdateRow[]> =>
   readRows(tx, IDBKeyRange.upperBound(SEGMENT, true))
 
 export const readSetAside = (tx: IDBTransaction): Promise<SetAsideRecord[]> =>
-  requestResult(tx.objectStore('aside').getAll() as IDBRequest<SetAsideRecord[]>)
+  getEntries<SetAsideRecord>(tx.objectStore('aside'))
 
 export const isPendingRow = (row: UpdateRow): boolean => row.pending
 export const isSettledRow = (row: UpdateRow): boolean => !row.pending

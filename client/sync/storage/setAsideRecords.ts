@@ -1,5 +1,5 @@
 /** Changes to the stored records of set-aside work. */
-import { type Idb, requestResult } from './idb.ts'
+import { getEntry, type Idb } from './idb.ts'
 import type { SetAsideRecord } from './setAsideRecord.ts'
 
 /** Changes a record, and returns it as it was. */
@@ -8,14 +8,11 @@ export const updateSetAside = (
   id: string,
   change: (record: SetAsideRecord) => Partial<SetAsideRecord>,
 ): Promise<SetAsideRecord | undefined> =>
-  db.run('readwrite', 'aside', async (tx) => {
-    const aside = tx.objectStore('aside')
-    const record = await requestResult(aside.get(id) as IDBRequest<SetAsideRecord | undefined>)
+  db.inStore('readwrite', 'aside', async (aside) => {
+    const record = await getEntry<SetAsideRecord>(aside, id)
     if (record !== undefined) aside.put({ ...record, ...change(record) })
     return record
   })
 
 export const deleteSetAside = (db: Idb, id: string): Promise<void> =>
-  db.run('readwrite', 'aside', async (tx) => {
-    tx.objectStore('aside').delete(id)
-  })
+  db.inStore('readwrite', 'aside', (aside) => void aside.delete(id))

@@ -53,13 +53,13 @@ export function connectSocket(options: TransportOptions & { events: SocketEvents
   let silent = false
   let closed = false
   let sync: SocketSync | null = null
-  let silence: ReturnType<typeof setTimeout> | null = null
-  let retry: ReturnType<typeof setTimeout> | null = null
-  let opening: ReturnType<typeof setTimeout> | null = null
+  let silence: ReturnType<typeof setTimeout> | undefined
+  let retry: ReturnType<typeof setTimeout> | undefined
+  let opening: ReturnType<typeof setTimeout> | undefined
 
   const listen = (): void => {
-    if (silence !== null) clearTimeout(silence)
-    silence = null
+    clearTimeout(silence)
+    silence = undefined
     if (acks.unanswered() > 0) {
       silence = setTimeout(() => {
         silent = true
@@ -75,7 +75,7 @@ export function connectSocket(options: TransportOptions & { events: SocketEvents
     whenStored: options.whenStored,
     sent: (tick, step2) => {
       acks.sent(tick, step2)
-      if (silence === null) listen()
+      if (silence === undefined) listen()
     },
     opened: () => {
       acks.connected()
@@ -129,7 +129,7 @@ export function connectSocket(options: TransportOptions & { events: SocketEvents
     events.refused(code.success ? code.data : 'malformed')
   })
   on(MESSAGE.access, (decoder) => {
-    opened()
+    clearTimeout(opening)
     if (events.access(readAccess(decoder))) {
       Socket.release(provider.ws)
       return
@@ -141,15 +141,10 @@ export function connectSocket(options: TransportOptions & { events: SocketEvents
   on(MESSAGE.record, (decoder) => events.record(readRecord(decoder), readPushedEvent(decoder)))
   on(MESSAGE.digest, (decoder) => events.digest(readDigest(decoder)))
 
-  const opened = (): void => {
-    if (opening !== null) clearTimeout(opening)
-    opening = null
-  }
   const connect = (): void => {
-    if (retry !== null) clearTimeout(retry)
-    retry = null
+    clearTimeout(retry)
     if (closed) return
-    opened()
+    clearTimeout(opening)
     opening = setTimeout(giveUp, TIMEOUT_MS)
     provider.connect()
   }
@@ -158,7 +153,7 @@ export function connectSocket(options: TransportOptions & { events: SocketEvents
     attempts += 1
     const longest =
       code !== null && LATER.includes(code) ? MAX_WAIT_MS : backoff(attempts, MIN_WAIT_MS, MAX_WAIT_MS)
-    if (retry !== null) clearTimeout(retry)
+    clearTimeout(retry)
     retry = setTimeout(connect, longest * (0.5 + Math.random() / 2))
   }
   const lost = (code: number | null): void => {
@@ -186,10 +181,10 @@ export function connectSocket(options: TransportOptions & { events: SocketEvents
       attempts += 2
       events.unreachable(attempts)
     }
-    opened()
+    clearTimeout(opening)
     silent = false
-    if (silence !== null) clearTimeout(silence)
-    silence = null
+    clearTimeout(silence)
+    silence = undefined
     events.changed()
   })
   provider.on('closed', ({ code, reason }) => {
@@ -216,9 +211,9 @@ export function connectSocket(options: TransportOptions & { events: SocketEvents
     resync: reconnect,
     close: () => {
       closed = true
-      opened()
-      if (retry !== null) clearTimeout(retry)
-      if (silence !== null) clearTimeout(silence)
+      clearTimeout(opening)
+      clearTimeout(retry)
+      clearTimeout(silence)
       globalThis.removeEventListener?.('online', reconnect)
       globalThis.removeEventListener?.('offline', onOffline)
       unsubscribe()

@@ -1,12 +1,9 @@
 import * as Y from 'yjs'
-import { containerItem } from '#shared/text/yjsInternals.ts'
+import { containerItem, textOfStruct } from '#shared/text/yjsInternals.ts'
 
 type Clocks = ReadonlyMap<number, number>
 
 const SHORT = 8
-
-const textOf = (struct: Y.AbstractStruct | null): string =>
-  struct instanceof Y.Item && struct.content instanceof Y.ContentString ? struct.content.str : ''
 
 /** The text that a document was given after these clocks, each insertion on a line. */
 const textSince = (doc: Y.Doc, clocks: Clocks): string =>
@@ -14,7 +11,7 @@ const textSince = (doc: Y.Doc, clocks: Clocks): string =>
     .flatMap(([client, structs]) =>
       structs.filter(({ id, length }) => id.clock + length > (clocks.get(client) ?? 0)),
     )
-    .map(textOf)
+    .map(textOfStruct)
     .join('\n')
 
 /**
@@ -28,12 +25,12 @@ export function deletedByBoth(ours: Y.Doc, theirs: Y.Doc, clocks: Clocks): Y.Sna
     if (!(item instanceof Y.Item && item.parent instanceof Y.XmlText)) return false
     const block = containerItem(item.parent)
     if (block === null || (block.deleted && Y.isDeleted(ds, block.id))) return false
-    const text = textOf(item)
+    const text = textOfStruct(item)
     const words = text.slice(from, to)
     // A long ending is more likely the half of an earlier split.
     const edge = block.deleted && words.length <= SHORT ? '\n' : undefined
-    const left = text[from - 1] ?? (item.left === null ? edge : textOf(item.left).at(-1))
-    const right = text[to] ?? (item.right === null ? edge : textOf(item.right)[0])
+    const left = text[from - 1] ?? (item.left === null ? edge : textOfStruct(item.left).at(-1))
+    const right = text[to] ?? (item.right === null ? edge : textOfStruct(item.right)[0])
     return (
       words !== '' &&
       [left && left + words, right && words + right].some((one) => one && rewritten.includes(one))

@@ -1,5 +1,6 @@
 /** Reads Yjs's private struct store (docs/develop/yjs-internals.md). */
 import * as Y from 'yjs'
+import { textOfStruct } from '#shared/text/yjsInternals.ts'
 import { enclosingBlock } from './changedBlocks.ts'
 
 /** `blocks` has the ids of the enclosing elements, such as a paragraph and its cell; null stands for `front`. */
@@ -24,9 +25,6 @@ export const itemsSince = (doc: Y.Doc, clocks: ReadonlyMap<number, number>): Wri
 
 const NUMERAL = /[\p{Nd}〇零一二两兩三四五六七八九十百千万萬亿億]/u
 
-const textOf = (struct: unknown): string =>
-  struct instanceof Y.Item && struct.content instanceof Y.ContentString ? struct.content.str : ''
-
 function visibleNeighbour(item: Y.Item, side: 'left' | 'right'): Y.Item | null {
   let next = item[side]
   while (next !== null && (next.deleted || !next.countable)) next = next[side]
@@ -40,15 +38,15 @@ function visibleNeighbour(item: Y.Item, side: 'left' | 'right'): Y.Item | null {
 export function changesFigure(transaction: Y.Transaction): boolean {
   const { clientID, store } = transaction.doc
   const foreignText = (struct: Y.Item | Y.GC | null): string =>
-    struct?.id.client === clientID ? '' : textOf(struct)
+    struct?.id.client === clientID ? '' : textOfStruct(struct)
   let deletes = false
   Y.iterateDeletedStructs(transaction, transaction.deleteSet, (struct) => {
     deletes ||= NUMERAL.test(foreignText(struct))
   })
   const extendsFigure = (item: Y.Item): boolean =>
     [
-      [foreignText(visibleNeighbour(item, 'left')).slice(-1), textOf(item).charAt(0)],
-      [textOf(item).slice(-1), foreignText(visibleNeighbour(item, 'right')).charAt(0)],
+      [foreignText(visibleNeighbour(item, 'left')).slice(-1), textOfStruct(item).charAt(0)],
+      [textOfStruct(item).slice(-1), foreignText(visibleNeighbour(item, 'right')).charAt(0)],
     ].some((pair) => pair.every((character) => NUMERAL.test(character)))
   const own = store.clients.get(clientID) ?? []
   const start = transaction.beforeState.get(clientID) ?? 0
@@ -59,5 +57,5 @@ export function changesFigure(transaction: Y.Transaction): boolean {
 /** Text that Yjs cannot place, because what it was typed after never reached this device. */
 export function strayText({ store: { pendingStructs } }: Y.Doc): string {
   if (pendingStructs === null) return ''
-  return Y.decodeUpdateV2(pendingStructs.update).structs.map(textOf).join('')
+  return Y.decodeUpdateV2(pendingStructs.update).structs.map(textOfStruct).join('')
 }
