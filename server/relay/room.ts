@@ -100,11 +100,19 @@ export class Room {
     if (removal !== null) for (const other of this.connections()) other.send(removal)
   }
 
-  /** Returns false or throws if the frame is malformed; the caller then closes the connection. */
+  /** Returns false if the frame is malformed; the caller then closes the connection. */
   receive(connection: Connection, bytes: Uint8Array): boolean {
     const state = this.states.get(connection)
-    if (state === undefined) return true
-    const decoder = decoding.createDecoder(bytes)
+    try {
+      return state === undefined || this.handle(state, decoding.createDecoder(bytes))
+    } catch {
+      // lib0 throws on truncated input.
+      return false
+    }
+  }
+
+  private handle(state: ConnectionState, decoder: decoding.Decoder): boolean {
+    const { connection } = state
     switch (decoding.readVarUint(decoder)) {
       case MESSAGE.sync:
         this.schedule()

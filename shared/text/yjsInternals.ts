@@ -27,6 +27,12 @@ export function* structsIn(doc: Y.Doc, { client, from, to }: ClockRange): Genera
   }
 }
 
+/** The structs that a state vector lacks, wholly or in part; by default all. */
+export const structsSince = (doc: Y.Doc, clocks?: ReadonlyMap<number, number>): (Y.Item | Y.GC)[] =>
+  [...doc.store.clients.keys()].flatMap((client) => [
+    ...structsIn(doc, { client, from: clocks?.get(client) ?? 0, to: Infinity }),
+  ])
+
 /** The characters of a struct. Deleted ones are there until Yjs collects them. */
 export const textOfStruct = (struct: unknown): string =>
   struct instanceof Y.Item && struct.content instanceof Y.ContentString ? struct.content.str : ''
@@ -34,8 +40,9 @@ export const textOfStruct = (struct: unknown): string =>
 /** Looks up a root type without creating it. */
 export const rootType = (doc: Y.Doc, name: string): unknown => doc.share.get(name)
 
-/** The item that holds a type; null for a root or a detached type. */
-export const containerItem = (type: Y.XmlElement | Y.XmlText): Y.Item | null => type._item
+/** The item that holds a node of the text; null for a root, a detached node or anything else. */
+export const containerItem = (node: unknown): Y.Item | null =>
+  node instanceof Y.XmlElement || node instanceof Y.XmlText ? node._item : null
 
 /** The head of a node's linked list of items, which includes deleted ones. */
 export const firstItem = (node: Y.XmlElement | Y.XmlText): Y.Item | null => node._start
@@ -70,8 +77,7 @@ function isEmptyLink(struct: Y.Item | Y.GC): struct is Y.Item {
 }
 
 /** The marks that begin a link whose words are all deleted. Yjs leaves them after concurrent edits. */
-export const emptyLinks = (doc: Y.Doc): Y.Item[] =>
-  [...doc.store.clients.values()].flatMap((structs) => structs.filter(isEmptyLink))
+export const emptyLinks = (doc: Y.Doc): Y.Item[] => structsSince(doc).filter(isEmptyLink)
 
 /** Runs `encode` while these items are blank: a map's entry has another key and no value, and a mark is its own end. */
 export function withBlankItems<T>(items: readonly Y.Item[], keyOf: (id: Y.ID) => string, encode: () => T): T {

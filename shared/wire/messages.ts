@@ -85,12 +85,11 @@ export type Basis = {
 /** The relay's state when it answered a sync step 1. */
 export type Synced = { seq: number; vector: Uint8Array }
 
-function frame(type: number, write: (encoder: encoding.Encoder) => void): Uint8Array {
-  const encoder = encoding.createEncoder()
-  encoding.writeVarUint(encoder, type)
-  write(encoder)
-  return encoding.toUint8Array(encoder)
-}
+export const encodeFrame = (type: number, write: (encoder: encoding.Encoder) => void): Uint8Array =>
+  encoding.encode((encoder) => {
+    encoding.writeVarUint(encoder, type)
+    write(encoder)
+  })
 
 /** A frame of the y-websocket protocol's sync type. */
 export function syncFrame(step: number, payload: Uint8Array): Uint8Array {
@@ -107,26 +106,26 @@ export function syncFrame(step: number, payload: Uint8Array): Uint8Array {
 }
 
 export const ackFrame = (count: number, seq: number): Uint8Array =>
-  frame(MESSAGE.ack, (e) => {
+  encodeFrame(MESSAGE.ack, (e) => {
     encoding.writeVarUint(e, count)
     encoding.writeVarUint(e, seq)
   })
 
 export const refusedFrame = (nth: number, code: string): Uint8Array =>
-  frame(MESSAGE.refused, (e) => {
+  encodeFrame(MESSAGE.refused, (e) => {
     encoding.writeVarUint(e, nth)
     encoding.writeVarString(e, code)
   })
 
 /** A refusal for a stock client: "permission denied", which y-websocket prints as a warning. */
 export const deniedFrame = (code: string): Uint8Array =>
-  frame(MESSAGE.auth, (e) => {
+  encodeFrame(MESSAGE.auth, (e) => {
     encoding.writeVarUint(e, 0)
     encoding.writeVarString(e, code)
   })
 
 export const accessFrame = (s: AccessMessage): Uint8Array =>
-  frame(MESSAGE.access, (e) => {
+  encodeFrame(MESSAGE.access, (e) => {
     encoding.writeVarString(e, s.user)
     encoding.writeVarString(e, s.epoch)
     encoding.writeVarString(e, s.role)
@@ -136,19 +135,19 @@ export const accessFrame = (s: AccessMessage): Uint8Array =>
   })
 
 export const recordFrame = (seq: number, event?: object): Uint8Array =>
-  frame(MESSAGE.record, (e) => {
+  encodeFrame(MESSAGE.record, (e) => {
     encoding.writeVarUint(e, seq)
     if (event !== undefined) encoding.writeVarString(e, JSON.stringify(event))
   })
 
 export const digestRequestFrame = (): Uint8Array =>
-  frame(MESSAGE.digest, (e) => encoding.writeVarUint(e, DIGEST_FORM))
+  encodeFrame(MESSAGE.digest, (e) => encoding.writeVarUint(e, DIGEST_FORM))
 
 export const digestFrame = (digest: Uint8Array): Uint8Array =>
-  frame(MESSAGE.digest, (e) => encoding.writeVarUint8Array(e, digest))
+  encodeFrame(MESSAGE.digest, (e) => encoding.writeVarUint8Array(e, digest))
 
 export const basisFrame = ({ seq, graceMs, exclusive, madeAt }: Basis): Uint8Array =>
-  frame(MESSAGE.basis, (e) => {
+  encodeFrame(MESSAGE.basis, (e) => {
     encoding.writeVarUint(e, seq)
     encoding.writeVarUint(e, graceMs)
     encoding.writeUint8(e, exclusive ? 1 : 0)
@@ -156,10 +155,10 @@ export const basisFrame = ({ seq, graceMs, exclusive, madeAt }: Basis): Uint8Arr
   })
 
 export const positionFrame = (seq: number): Uint8Array =>
-  frame(MESSAGE.position, (e) => encoding.writeVarUint(e, seq))
+  encodeFrame(MESSAGE.position, (e) => encoding.writeVarUint(e, seq))
 
 export const syncedFrame = ({ seq, vector }: Synced): Uint8Array =>
-  frame(MESSAGE.synced, (e) => {
+  encodeFrame(MESSAGE.synced, (e) => {
     encoding.writeVarUint(e, seq)
     encoding.writeVarUint8Array(e, vector)
   })

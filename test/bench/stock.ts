@@ -8,7 +8,7 @@ import { sized } from './quick.ts'
 import { cpuOf } from './relayTargets.ts'
 import { basePlan, textOf } from './relayText.ts'
 
-const UPDATES = sized(600, 4)
+const UPDATES = sized(300, 4)
 const ROUNDS = sized(3, 1)
 const SIZES = sized([40, 4_000], [40])
 

@@ -4,6 +4,7 @@ import * as Y from 'yjs'
 import { BODY } from '#shared/text/schema.ts'
 import { WorkerReplica } from '../../server/relay/replica/replica.ts'
 import { TextIndex } from '../../server/relay/validate/textIndex.ts'
+import { paragraphOf } from '../harness/rawClient.ts'
 import { newPlanId } from '../harness/relayProcess.ts'
 
 const BLOCKS = 6
@@ -59,3 +60,68 @@ test('[W13] a stock client’s backlog is refused exactly if a colleague replace
     { seed: 1, numRuns: 1_000 },
   )
 })
+
+const FIGURE = '3000'
+const WORDS = `四月春游，经费${FIGURE}元，由王丽负责。`
+const change = fc.record({ at: fc.nat(FIGURE.length), length: fc.nat(FIGURE.length) })
+
+function changeOf(base: Uint8Array, client: number, edit: (text: Y.XmlText) => void): Uint8Array {
+  const doc = new Y.Doc()
+  Y.applyUpdate(doc, base)
+  doc.clientID = client
+  const updates: Uint8Array[] = []
+  doc.on('update', (update: Uint8Array) => updates.push(update))
+  doc.transact(() => texts(doc).forEach(edit))
+  return Y.mergeUpdates(updates)
+}
+
+test.each(['unread', 'loaded'])(
+  '[W13] two changes of one figure clash, and typing beside one does not (%s)',
+  (how) => {
+    const first = new Y.Doc()
+    first.getXmlFragment(BODY).push([paragraphOf(WORDS)])
+    const base = Y.encodeStateAsUpdate(first)
+    const retype = (client: number, { at, length }: { at: number; length: number }): Uint8Array =>
+      changeOf(base, client, (text) => {
+        const start = WORDS.indexOf(FIGURE) + at
+        text.delete(start, Math.min(length, FIGURE.length - at))
+        text.insert(start, String(client))
+      })
+    const verdictOf = (theirs: Uint8Array, ours: Uint8Array): string => {
+      const index = new TextIndex()
+      for (const update of [base, theirs]) index.addLogged(update)
+      const copy = new Y.Doc()
+      for (const update of [base, theirs]) Y.applyUpdate(copy, update)
+      let loaded = ours
+      // Of a loaded copy, Yjs sends only what changed the document.
+      copy.on('update', (update: Uint8Array) => (loaded = update))
+      Y.applyUpdate(copy, ours)
+      const isLoaded = how === 'loaded'
+      const sender = {
+        client: isLoaded ? 9 : 4,
+        isBacklog: false,
+        vector: null,
+        unread: isLoaded ? [] : [theirs],
+      }
+      const candidate = {
+        update: isLoaded ? loaded : ours,
+        maxBytes: Infinity,
+        dryRun: false,
+        barredClients: [],
+      }
+      return new WorkerReplica(newPlanId(), [base, theirs]).validate({ ...candidate, sender }, index).kind
+    }
+    fc.assert(
+      fc.property(change, change, fc.nat(5), (theirs, ours, at) => {
+        expect(verdictOf(retype(5, theirs), retype(4, ours))).toBe('refused')
+        expect(
+          verdictOf(
+            retype(5, theirs),
+            changeOf(base, 4, (text) => text.insert(at, '2次')),
+          ),
+        ).toBe('applied')
+      }),
+      { seed: 1, numRuns: 300 },
+    )
+  },
+)

@@ -2,12 +2,11 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { validateUpdate } from '../../server/relay/validate/validateUpdate.ts'
+import { validateAndApply } from '../../server/relay/validate/validateUpdate.ts'
 import { toAppend, type BatchRow, groupIntoRows } from '../../server/relay/batch/rows.ts'
 import type { AcceptedFrame } from '../../server/relay/batch/validateFrame.ts'
 import { docOfLog } from '../../server/store/text/apply.ts'
 import { PlanId } from '#shared/plan/ids.ts'
-import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import { BODY, FRONT } from '#shared/text/schema.ts'
 import { sampled } from '../harness/cases.ts'
 import { paragraphOf } from '../harness/rawClient.ts'
@@ -137,9 +136,9 @@ test('[W1][W2][W4] a batch’s merged rows are equivalent to its frames', () => 
         for (const row of merged) {
           expectRow(row)
           // Each row depends only on earlier rows, and is entirely new.
-          const verdict = validateUpdate(row.update, docOfLog(PLAN, log), MAX_FRAME_BYTES)
+          const verdict = validateAndApply(row.update, docOfLog(PLAN, log))
           expect(verdict.kind).toBe('new')
-          if (verdict.kind === 'new') expect(verdict.log).toEqual(row.update)
+          if (verdict.kind === 'new') expect(verdict.update).toEqual(row.update)
           log.push(row.update)
         }
         frames += accepted.length

@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { RangeSet } from '../../server/relay/validate/rangeSet.ts'
-import { applyNew, validateUpdate } from '../../server/relay/validate/validateUpdate.ts'
+import { validateAndApply } from '../../server/relay/validate/validateUpdate.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { sampled } from '../harness/cases.ts'
 import { paragraphOf } from '../harness/rawClient.ts'
@@ -111,10 +111,9 @@ function fullPath() {
   const replica = new Y.Doc()
   Y.applyUpdate(replica, START)
   const validate = (update: Uint8Array): string => {
-    const verdict = validateUpdate(update, replica)
+    const verdict = validateAndApply(update, replica)
     if (verdict.kind !== 'new') return verdict.kind === 'refused' ? verdict.code : verdict.kind
-    if (!applyNew(verdict, replica)) throw new Error('corrupted')
-    log.push(verdict.log)
+    log.push(verdict.update)
     return 'new'
   }
   return { log, validate }

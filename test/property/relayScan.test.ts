@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import * as encoding from 'lib0/encoding'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { applyNew, validateUpdate } from '../../server/relay/validate/validateUpdate.ts'
+import { validateAndApply } from '../../server/relay/validate/validateUpdate.ts'
 import { scanUpdate } from '../../server/relay/validate/scanUpdate.ts'
 import { applyAll } from '../../server/store/text/apply.ts'
 import { BODY, FRONT } from '#shared/text/schema.ts'
@@ -135,10 +135,10 @@ test('[W2][W4][W5] a replica accepts each update once and converges, despite reo
       const replica = new Y.Doc()
       const log: Uint8Array[] = []
       const receive = (update: Uint8Array): string => {
-        const verdict = validateUpdate(update, replica)
+        const verdict = validateAndApply(update, replica)
+        expect(verdict.kind).not.toBe('refused')
         if (verdict.kind !== 'new') return verdict.kind
-        expect(applyNew(verdict, replica)).toBe(true)
-        log.push(verdict.log)
+        log.push(verdict.update)
         return 'new'
       }
       for (const n of order) {
@@ -220,9 +220,9 @@ test.each([
       for (const part of before) encoding.writeVarString(encoder, part)
       encoding.writeVarString(encoder, '['.repeat(depth) + ']'.repeat(depth))
     })
-  expect(validateUpdate(nested(4), new Y.Doc()).kind).toBe('new')
+  expect(validateAndApply(nested(4), new Y.Doc()).kind).toBe('new')
   for (const depth of [20, 20_000])
-    expect(validateUpdate(nested(depth), new Y.Doc())).toEqual({ kind: 'refused', code: 'malformed' })
+    expect(validateAndApply(nested(depth), new Y.Doc())).toEqual({ kind: 'refused', code: 'malformed' })
 })
 
 /** An update with one deleted item per client, in this order. */
@@ -239,9 +239,9 @@ function sections(...clients: number[]): Uint8Array {
 }
 
 test('[P4][W3] ascending or duplicate clients are malformed', () => {
-  expect(validateUpdate(sections(12, 11, 10), new Y.Doc()).kind).toBe('new')
+  expect(validateAndApply(sections(12, 11, 10), new Y.Doc()).kind).toBe('new')
   for (const wrong of [sections(10, 11), sections(11, 11), sections(12, 10, 11)])
-    expect(validateUpdate(wrong, new Y.Doc())).toEqual({ kind: 'refused', code: 'malformed' })
+    expect(validateAndApply(wrong, new Y.Doc())).toEqual({ kind: 'refused', code: 'malformed' })
 })
 
 test('[W3] a truncated update is malformed', () => {
@@ -249,7 +249,7 @@ test('[W3] a truncated update is malformed', () => {
     fc.property(sessions, fc.nat(10_000), (all, cut) => {
       const [update] = write(all)
       fc.pre(update !== undefined)
-      expect(validateUpdate(update.slice(0, cut % update.length), new Y.Doc())).toEqual({
+      expect(validateAndApply(update.slice(0, cut % update.length), new Y.Doc())).toEqual({
         kind: 'refused',
         code: 'malformed',
       })

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { applyNew, validateUpdate } from '../../server/relay/validate/validateUpdate.ts'
+import { validateAndApply } from '../../server/relay/validate/validateUpdate.ts'
 import { packSnapshot, unpackSnapshot } from '../../server/store/text/snapshot.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { sampled } from '../harness/cases.ts'
@@ -58,9 +58,8 @@ test('[W3] concurrent edits, undos and late updates from valid editors are never
       let replica = new Y.Doc()
       const writers = [0, 1, 2].map(() => new Writer())
       const send = ({ doc }: Writer): void => {
-        const verdict = validateUpdate(Y.encodeStateAsUpdate(doc, Y.encodeStateVector(replica)), replica)
+        const verdict = validateAndApply(Y.encodeStateAsUpdate(doc, Y.encodeStateVector(replica)), replica)
         expect(verdict.kind).not.toBe('refused')
-        if (verdict.kind === 'new') expect(applyNew(verdict, replica)).toBe(true)
       }
       for (const one of steps) {
         const writer = writers[one.writer]

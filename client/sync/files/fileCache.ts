@@ -1,5 +1,6 @@
 import type { FileContent, FileHash } from '#shared/plan/files/file.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import { getEntries, getEntry, Idb, type Mode, requestResult } from '../storage/idb.ts'
 import { fileStoreName } from '../storage/names.ts'
 
@@ -110,10 +111,4 @@ class FileCache {
   }
 }
 
-const caches = new Map<UserId, FileCache>()
-
-export function fileCache(user: UserId): FileCache {
-  const cache = caches.get(user) ?? new FileCache(user)
-  caches.set(user, cache)
-  return cache
-}
+export const fileCache = memoize((user: UserId) => new FileCache(user))

@@ -2,35 +2,27 @@
 import { fromBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 import { z } from 'zod'
-import { failFast } from '#shared/plan/validation/failFast.ts'
-import { detectType } from '#shared/plan/files/detectType.ts'
-import type { FileContent, FileHash } from '#shared/plan/files/file.ts'
 import { hashFile } from '#shared/plan/files/prepareFile.ts'
 import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
-import { TEXT_SCHEMA } from '#shared/text/schema.ts'
 import { hasPendingUpdates } from '#shared/text/yjsInternals.ts'
 import {
-  recoveryEndLine,
+  type HeldContent,
   HeldFile,
   MAX_RECOVERY_BYTES,
   MAX_RECOVERY_LINE_BYTES,
-  MAX_RECOVERY_PLANS,
-  RECOVERY_FORMAT,
-  RECOVERY_VERSION,
-  RecoveryHeader,
+  readRecoveryLines,
+  RECOVERY_START,
 } from '#shared/wire/recoveryFile.ts'
 import type { RecoveryProblem } from '#shared/wire/routes/recovery.ts'
 import { docOf } from '../yjs/updates.ts'
 import { SavedPlan } from './savedPlan.ts'
 
-export type SavedFile = RecoveryHeader & { plans: SavedPlan[]; files: Map<FileHash, FileContent> }
+export type SavedFile = HeldContent<SavedPlan>
 
-const START = `{"format":"${RECOVERY_FORMAT}"`
-const Versions = RecoveryHeader.pick({ version: true, schema: true })
 const Line = z.discriminatedUnion('type', [SavedPlan, HeldFile])
 
 export const isRecoveryFile = async (file: Blob): Promise<boolean> =>
-  (await file.slice(0, START.length).text()) === START
+  (await file.slice(0, RECOVERY_START.length).text()) === RECOVERY_START
 
 async function* linesOf(file: Blob): AsyncGenerator<string> {
   const reader = file.stream().pipeThrough(new TextDecoderStream()).getReader()
@@ -63,31 +55,11 @@ function checkTexts({ text, unsynced, setAside = [], suggesting = [] }: SavedPla
 }
 
 async function parse(blob: Blob): Promise<SavedFile | RecoveryProblem> {
-  const hashes: string[] = []
-  let file: SavedFile | undefined
-  let hasEnded = false
-  for await (const line of linesOf(blob)) {
-    if (hasEnded) return 'damaged'
-    if (file === undefined) {
-      const json: unknown = JSON.parse(line)
-      const { version, schema } = Versions.parse(json)
-      if (version > RECOVERY_VERSION || schema > TEXT_SCHEMA) return 'newer'
-      file = { ...failFast(RecoveryHeader).parse(json), plans: [], files: new Map() }
-    } else if (line.startsWith('{"type":"end"')) hasEnded = line === recoveryEndLine(hashes, fingerprintOf)
-    else {
-      const held = failFast(Line).safeParse(JSON.parse(line)).data
-      if (held === undefined) return 'damaged'
-      if (held.type === 'file') {
-        const bytes = new Uint8Array(fromBase64(held.base64))
-        const type = detectType(bytes)
-        if (type === null || hashFile(bytes) !== held.hash) return 'damaged'
-        file.files.set(held.hash, { type, bytes })
-      } else if (file.plans.push(held) > MAX_RECOVERY_PLANS) return 'too-large'
-    }
-    hashes.push(fingerprintOf(line))
-  }
-  if (file === undefined || !hasEnded) return 'damaged'
-  file.plans.forEach(checkTexts)
+  const file = await readRecoveryLines<SavedPlan>(linesOf(blob), Line, fingerprintOf, (base64) => {
+    const bytes = new Uint8Array(fromBase64(base64))
+    return { bytes, hash: hashFile(bytes) }
+  })
+  if (typeof file !== 'string') file.plans.forEach(checkTexts)
   return file
 }
 

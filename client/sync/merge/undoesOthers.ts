@@ -4,17 +4,15 @@ import { type Conflict, describe } from '#shared/text/merge/merging/conflict.ts'
 import { phrasesNotIn, spaced } from '#shared/text/merge/applying/phrases.ts'
 import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
-import { firstItem } from '#shared/text/yjsInternals.ts'
+import { firstItem, structsSince } from '#shared/text/yjsInternals.ts'
 import { editBetween } from '#shared/writing/fields/entry.ts'
 
 /** The texts of `doc` as far as `other` has received them too, with deleted characters, and what it shows besides. */
 function splitText(doc: Y.Doc, other: Y.Doc): { shared: string; own: string } {
   const texts = new Set(
-    [...doc.store.clients.values()]
-      .flat()
-      .flatMap((struct) =>
-        struct instanceof Y.Item && struct.parent instanceof Y.XmlText ? [struct.parent] : [],
-      ),
+    structsSince(doc).flatMap((struct) =>
+      struct instanceof Y.Item && struct.parent instanceof Y.XmlText ? [struct.parent] : [],
+    ),
   )
   let [shared, own] = ['', '']
   for (const text of texts) {

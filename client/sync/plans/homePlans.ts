@@ -87,14 +87,12 @@ async function homeOf(me: Me, recent: RecentPlans | null): Promise<HomePlans> {
       work: holding.work,
     }
   })
-  const theirs = (rows ?? []).map((row): HomePlan => {
-    return {
-      ...row,
-      waiting: false,
-      refused: null,
-      work: held.find(({ plan }) => plan === row.id)?.work ?? NO_WORK,
-    }
-  })
+  const theirs = (rows ?? []).map((row): HomePlan => ({
+    ...row,
+    waiting: false,
+    refused: null,
+    work: held.find(({ plan }) => plan === row.id)?.work ?? NO_WORK,
+  }))
   const plans = [...here, ...theirs]
   return {
     plans: plans.toSorted((a, b) => b.editedAt - a.editedAt),

@@ -22,10 +22,7 @@ function onlyDeletes(ours: Y.Doc, base: Y.Snapshot): (item: Y.Item) => boolean {
     return next !== null && isNew(next)
   }
   const isDeletion = (item: Y.Item): boolean => {
-    const parent =
-      item.parent instanceof Y.XmlElement || item.parent instanceof Y.XmlText
-        ? containerItem(item.parent)
-        : null
+    const parent = containerItem(item.parent)
     if (parent?.deleted) return isDeletion(parent)
     const id: unknown =
       item.content instanceof Y.ContentType && Y.typeMapGetSnapshot(item.content.type, 'id', base)

@@ -1,12 +1,11 @@
 import type { UserId } from '#shared/plan/ids.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import { hasIndexedDb } from '../storage/idb.ts'
 import { FormDrafts } from './drafts.ts'
 import { RecordStore } from './recordStore.ts'
 import { RetryLoop } from './retryLoop.ts'
 
 type AccountDrafts = { drafts: FormDrafts }
-
-const opened = new Map<UserId, AccountDrafts>()
 
 function open(user: UserId): AccountDrafts {
   const store = new RecordStore(user, null)
@@ -31,8 +30,4 @@ function open(user: UserId): AccountDrafts {
 }
 
 /** A user's unfinished forms outside any plan. They stay open as long as the tab. */
-export function accountDrafts(user: UserId): AccountDrafts {
-  const drafts = opened.get(user) ?? open(user)
-  opened.set(user, drafts)
-  return drafts
-}
+export const accountDrafts = memoize(open)

@@ -1,5 +1,6 @@
 /** A user's events that the server has lost, by plan. A database of its own, because the record's cannot get a store. */
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import type { LostEvent } from '#shared/record/lost.ts'
 import { createObservable } from '../../lib/observable.ts'
 import { getEntries, getEntry, inSoleStore, type Mode, type StoreWork } from '../storage/idb.ts'
@@ -17,13 +18,7 @@ const run = <T>(user: UserId, mode: Mode, work: StoreWork<T>): Promise<T> =>
   inSoleStore([lostStoreName(user), 'plans', { keyPath: 'plan' }], mode, work)
 
 /** Lost events that the store has not taken yet. They are read and offered like the stored ones. */
-const unstored = new Map<UserId, Map<PlanId, KeptEvent[]>>()
-
-function unstoredOf(user: UserId): Map<PlanId, KeptEvent[]> {
-  const plans = unstored.get(user) ?? new Map<PlanId, KeptEvent[]>()
-  unstored.set(user, plans)
-  return plans
-}
+const unstoredOf = memoize<Map<PlanId, KeptEvent[]>, UserId>(() => new Map())
 
 function joined(events: readonly KeptEvent[] = [], more: readonly KeptEvent[] = []): KeptEvent[] {
   const ids = new Set(events.map(({ id }) => id))

@@ -7,16 +7,15 @@ import { ResponseError } from '../../api/errors.ts'
 import { checkAbsence } from './absence.ts'
 import { keepLost } from './lostStore.ts'
 import { offerLost } from './offerLost.ts'
-import { RecordStore } from './recordStore.ts'
+import { withRecord } from './recordStore.ts'
 import { SeenEvents } from './seenEvents.ts'
 
 /**
  * Brings the record of a plan that is not open up to date, which applies its erasures and offers what the server has
  * lost. Returns the files that it still attaches. Rejects like `call`.
  */
-export async function refreshStoredRecord(user: UserId, plan: PlanId): Promise<ReadonlySet<FileHash>> {
-  const store = new RecordStore(user, plan)
-  try {
+export const refreshStoredRecord = (user: UserId, plan: PlanId): Promise<ReadonlySet<FileHash>> =>
+  withRecord(user, plan, async (store) => {
     const { events, waiting } = await store.load()
     const seen = new SeenEvents(plan)
     seen.restore(events)
@@ -42,7 +41,4 @@ export async function refreshStoredRecord(user: UserId, plan: PlanId): Promise<R
       }
     }
     return reducePending(seen.state, user, waiting).erasures.attached
-  } finally {
-    await store.close()
-  }
-}
+  })

@@ -11,14 +11,9 @@ export function debouncedStatus(facts: Observable<SyncState>): Observable<SaveSt
   const listeners = new Set<() => void>()
   let shown = saveStatusOf(facts.get())
   let due = shown
-  let timer: ReturnType<typeof setTimeout> | null = null
+  let timer: ReturnType<typeof setTimeout> | undefined
 
-  const stop = (): void => {
-    if (timer !== null) clearTimeout(timer)
-    timer = null
-  }
   const show = (): void => {
-    stop()
     if (shallowEqual(shown, due)) return
     shown = due
     for (const listener of listeners) listener()
@@ -27,7 +22,7 @@ export function debouncedStatus(facts: Observable<SyncState>): Observable<SaveSt
     const chip = saveStatusOf(facts.get())
     if (shallowEqual(chip, due)) return
     due = chip
-    stop()
+    clearTimeout(timer)
     if (statusRank(chip) <= statusRank(shown)) show()
     else timer = setTimeout(show, PAUSES.betterStatus)
   }
@@ -42,7 +37,7 @@ export function debouncedStatus(facts: Observable<SyncState>): Observable<SaveSt
         listeners.delete(listener)
         if (listeners.size > 0) return
         forget?.()
-        stop()
+        clearTimeout(timer)
       }
     },
   }

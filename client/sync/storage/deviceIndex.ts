@@ -2,6 +2,7 @@
  * The device's users and, per user, opened plans and pending creations. If the store fails, the lists are empty.
  */
 import type { CommitteeId, PlanId, UserId } from '#shared/plan/ids.ts'
+import { memoize } from '#shared/plan/lib/memoize.ts'
 import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { mayCreatePlan } from '#shared/record/permissions.ts'
 import type { Stage } from '#shared/record/roles.ts'
@@ -48,20 +49,17 @@ const device = new Idb(deviceName(), (db) => {
   db.createObjectStore('current')
 })
 
-const indexes = new Map<UserId, Idb>()
-
-function indexOf(user: UserId): Idb {
-  const index =
-    indexes.get(user) ??
+const indexOf = memoize(
+  (user: UserId) =>
     new Idb(indexName(user), (db) => {
       db.createObjectStore('plans', { keyPath: 'plan' })
       db.createObjectStore('created', { keyPath: 'plan' })
-    })
-  indexes.set(user, index)
-  return index
-}
+    }),
+)
 
-const logWarning = (cause: unknown): undefined => void console.warn('device index:', cause)
+function logWarning(cause: unknown): undefined {
+  console.warn('device index:', cause)
+}
 
 /** Undefined if the store fails. */
 const read = <T>(db: Idb, store: string, work: StoreWork<T>): Promise<T | undefined> =>

@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import { containerItem, textOfStruct } from '#shared/text/yjsInternals.ts'
+import { containerItem, structsSince, textOfStruct } from '#shared/text/yjsInternals.ts'
 
 type Clocks = ReadonlyMap<number, number>
 
@@ -7,12 +7,7 @@ const SHORT = 8
 
 /** The text that a document was given after these clocks, each insertion on a line. */
 const textSince = (doc: Y.Doc, clocks: Clocks): string =>
-  [...doc.store.clients]
-    .flatMap(([client, structs]) =>
-      structs.filter(({ id, length }) => id.clock + length > (clocks.get(client) ?? 0)),
-    )
-    .map(textOfStruct)
-    .join('\n')
+  structsSince(doc, clocks).map(textOfStruct).join('\n')
 
 /**
  * What both documents have deleted, and so had most likely deleted before they parted at `clocks`. A move, split or

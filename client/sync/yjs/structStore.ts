@@ -1,6 +1,6 @@
 /** Reads Yjs's private struct store (docs/develop/yjs-internals.md). */
 import * as Y from 'yjs'
-import { textOfStruct } from '#shared/text/yjsInternals.ts'
+import { structsSince, textOfStruct } from '#shared/text/yjsInternals.ts'
 import { enclosingBlock } from './changedBlocks.ts'
 
 /** `blocks` has the ids of the enclosing elements, such as a paragraph and its cell; null stands for `front`. */
@@ -13,15 +13,11 @@ function enclosingIds(type: Parameters<typeof enclosingBlock>[0] | null): string
 
 /** Who wrote in which block after these clocks. */
 export const itemsSince = (doc: Y.Doc, clocks: ReadonlyMap<number, number>): WrittenStruct[] =>
-  [...doc.store.clients].flatMap(([client, structs]) =>
-    structs.flatMap((item) => {
-      if (!(item instanceof Y.Item) || item.deleted || !(item.parent instanceof Y.AbstractType)) return []
-      if (item.id.clock + item.length <= (clocks.get(client) ?? 0)) return []
-      const blocks = item.parent instanceof Y.Map ? [null] : enclosingIds(item.parent)
-      const text = item.content instanceof Y.ContentString ? item.content.str : null
-      return blocks.length === 0 ? [] : [{ client, blocks, text }]
-    }),
-  )
+  structsSince(doc, clocks).flatMap((item) => {
+    if (!(item instanceof Y.Item) || item.deleted || !(item.parent instanceof Y.AbstractType)) return []
+    const blocks = item.parent instanceof Y.Map ? [null] : enclosingIds(item.parent)
+    return blocks.length === 0 ? [] : [{ client: item.id.client, blocks, text: textOfStruct(item) || null }]
+  })
 
 const NUMERAL = /[\p{Nd}〇零一二两兩三四五六七八九十百千万萬亿億]/u
 

@@ -3,7 +3,6 @@ import * as Y from 'yjs'
 import { hasNoText } from '#shared/plan/blocks/block.ts'
 import type { FileHash } from '#shared/plan/files/file.ts'
 import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
-import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { planName } from '#shared/plan/blocks/planName.ts'
 import type { SummaryRef } from '#shared/plan/blocks/summaryRef.ts'
@@ -25,7 +24,7 @@ export function validateFirst(
   base64: string,
 ): ApplyResult & { files?: FileHash[]; summary?: SummaryRef | undefined } {
   const doc = new Y.Doc()
-  const result = validateAndApply(new Uint8Array(Buffer.from(base64, 'base64')), doc, MAX_FRAME_BYTES)
+  const result = validateAndApply(new Uint8Array(Buffer.from(base64, 'base64')), doc)
   return result.kind === 'new'
     ? { ...result, files: filesInUpdate(result.update), summary: frontOf(doc).summary }
     : result

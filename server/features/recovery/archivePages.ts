@@ -1,6 +1,5 @@
 /** Turns a recovered committee into the rows of an archive. */
-import { detectType } from '#shared/plan/files/detectType.ts'
-import type { FileHash } from '#shared/plan/files/file.ts'
+import type { FileContent, FileHash } from '#shared/plan/files/file.ts'
 import type { CommitteeId, PlanId, UserId } from '#shared/plan/ids.ts'
 import type { RawEvent } from '#shared/record/events.ts'
 import { seesAllPlans } from '#shared/record/visibility.ts'
@@ -19,7 +18,7 @@ export type RecoveredCommittee = {
   people: ReadonlyMap<UserId, RecoveredMember>
   programs: ReadonlyMap<UserId, string>
   plans: ReadonlyMap<PlanId, RecoveredPlan>
-  files: ReadonlyMap<FileHash, Buffer>
+  files: ReadonlyMap<FileHash, FileContent>
   events: readonly RawEvent[]
 }
 
@@ -115,8 +114,7 @@ export async function* archivePages(all: RecoveredCommittee): AsyncGenerator<Tab
   yield* pagesOf('journal', journalRows(committeeScope(committee.id), all.events))
   for (const plan of plans) yield* planPages(plan, all)
   for (const hash of new Set(plans.flatMap(({ files }) => files))) {
-    const bytes = all.files.get(hash)
-    if (bytes !== undefined)
-      yield { table: 'files', rows: [{ hash, type: detectType(bytes), size: bytes.length, bytes }] }
+    const file = all.files.get(hash)
+    if (file !== undefined) yield { table: 'files', rows: [{ hash, ...file, size: file.bytes.length }] }
   }
 }

@@ -3,23 +3,17 @@ import { getHeapStatistics } from 'node:v8'
 import * as Y from 'yjs'
 import { z } from 'zod'
 import { failFast } from '#shared/plan/validation/failFast.ts'
-import { detectType } from '#shared/plan/files/detectType.ts'
-import type { FileHash } from '#shared/plan/files/file.ts'
-import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import { sealText } from '#shared/record/adoption/seal.ts'
 import { PlanEventBody, type RawEvent } from '#shared/record/events.ts'
 import { firstBroken } from '#shared/record/journal.ts'
 import { remainderIn } from '#shared/record/remainders.ts'
-import { TEXT_SCHEMA } from '#shared/text/schema.ts'
 import {
-  recoveryEndLine,
+  type HeldContent,
   HeldFile,
   HeldPlan,
   MAX_RECOVERY_LINE_BYTES,
-  MAX_RECOVERY_PLANS,
-  RECOVERY_FORMAT,
-  RECOVERY_VERSION,
-  RecoveryHeader,
+  readRecoveryLines,
+  RECOVERY_START,
 } from '#shared/wire/recoveryFile.ts'
 import type { RecoveryProblem } from '#shared/wire/routes/recovery.ts'
 import { validateAndApply } from '../../relay/validate/validateUpdate.ts'
@@ -39,17 +33,12 @@ export class RecoveryError extends Error {
 }
 
 export type NamedBytes = { name: string; bytes: Uint8Array }
-export type RecoveryFile = RecoveryHeader & {
-  name: string
-  plans: HeldPlan[]
-  files: Map<FileHash, Buffer>
-}
+export type RecoveryFile = HeldContent<HeldPlan> & { name: string }
 /** One device's copy of a plan. */
 export type Copy = HeldPlan & { from: RecoveryFile }
 
 const LINE_FEED = 0x0a
-const START = Buffer.from(`{"format":"${RECOVERY_FORMAT}"`)
-const Versions = RecoveryHeader.pick({ version: true, schema: true })
+const START = Buffer.from(RECOVERY_START)
 const Line = z.discriminatedUnion('type', [HeldPlan, HeldFile])
 
 export const fromBase64 = (text: string): Buffer => Buffer.from(text, 'base64')
@@ -78,26 +67,21 @@ const isReadable = (event: RawEvent): boolean =>
   [event.body, event.standIn].every(isKnown) &&
   (remainderIn(event)?.events ?? []).every(({ body }) => isKnown(body))
 
-function* splitLines(
-  name: string,
-  bytes: Buffer,
-  budget: HeapBudget,
-): Generator<{ line: string; isLast: boolean }> {
+function* splitLines(name: string, bytes: Buffer, budget: HeapBudget): Generator<string> {
   for (let start = 0; start < bytes.length;) {
     const end = bytes.indexOf(LINE_FEED, start)
     if (end < 0) throw new RecoveryError(name, 'damaged')
     if (end - start > MAX_RECOVERY_LINE_BYTES) throw new RecoveryError(name, 'too-large')
     budget.bytes -= heapFor(bytes.subarray(start, end))
     if (budget.bytes < 0) throw new RecoveryError(name, 'too-large')
-    yield { line: bytes.toString('utf8', start, end), isLast: end === bytes.length - 1 }
+    yield bytes.toString('utf8', start, end)
     start = end + 1
   }
 }
 
 /** The relay's own validation, so that a file can store nothing that a member could not. */
 const isValidText = (text: string | undefined): boolean =>
-  text === undefined ||
-  ['new', 'known'].includes(validateAndApply(fromBase64(text), new Y.Doc(), MAX_FRAME_BYTES).kind)
+  text === undefined || ['new', 'known'].includes(validateAndApply(fromBase64(text), new Y.Doc()).kind)
 
 async function checkPlan(name: string, { id, text, unsynced, events, seal }: HeldPlan): Promise<void> {
   const isValid =
@@ -112,29 +96,13 @@ async function checkPlan(name: string, { id, text, unsynced, events, seal }: Hel
 }
 
 async function parse(name: string, bytes: Buffer, budget: HeapBudget): Promise<RecoveryFile> {
-  const hashes: string[] = []
-  let file: RecoveryFile | undefined
-  for (const { line, isLast } of splitLines(name, bytes, budget)) {
-    if (file === undefined) {
-      const json: unknown = JSON.parse(line)
-      const { version, schema } = Versions.parse(json)
-      if (version > RECOVERY_VERSION || schema > TEXT_SCHEMA) throw new RecoveryError(name, 'newer')
-      file = { ...failFast(RecoveryHeader).parse(json), name, plans: [], files: new Map() }
-    } else if (isLast) {
-      if (line !== recoveryEndLine(hashes, sha256)) break
-      for (const plan of file.plans) await checkPlan(name, plan)
-      return file
-    } else {
-      const held = failFast(Line).parse(JSON.parse(line))
-      if (held.type === 'file') {
-        const content = fromBase64(held.base64)
-        if (nativeHash(content) !== held.hash || detectType(content) === null) break
-        file.files.set(held.hash, content)
-      } else if (file.plans.push(held) > MAX_RECOVERY_PLANS) throw new RecoveryError(name, 'too-large')
-    }
-    hashes.push(sha256(line))
-  }
-  throw new RecoveryError(name, 'damaged')
+  const file = await readRecoveryLines<HeldPlan>(splitLines(name, bytes, budget), Line, sha256, (base64) => {
+    const content = Buffer.from(base64, 'base64')
+    return { bytes: content, hash: nativeHash(content) }
+  })
+  if (typeof file === 'string') throw new RecoveryError(name, file)
+  for (const plan of file.plans) await checkPlan(name, plan)
+  return { ...file, name }
 }
 
 /** Throws RecoveryError. */

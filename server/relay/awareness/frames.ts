@@ -1,5 +1,5 @@
 import * as encoding from 'lib0/encoding'
-import { MESSAGE } from '#shared/wire/messages.ts'
+import { encodeFrame, MESSAGE } from '#shared/wire/messages.ts'
 
 /** `json` is the client's state, or 'null' after it has left. */
 export type AwarenessEntry = { client: number; clock: number; json: string }
@@ -12,10 +12,7 @@ export function awarenessFrame(entries: readonly AwarenessEntry[]): Uint8Array {
     encoding.writeVarUint(inner, entry.clock)
     encoding.writeVarString(inner, entry.json)
   }
-  const encoder = encoding.createEncoder()
-  encoding.writeVarUint(encoder, MESSAGE.awareness)
-  encoding.writeVarUint8Array(encoder, encoding.toUint8Array(inner))
-  return encoding.toUint8Array(encoder)
+  return encodeFrame(MESSAGE.awareness, (e) => encoding.writeVarUint8Array(e, encoding.toUint8Array(inner)))
 }
 
 /** An empty frame. y-websocket reconnects after 30 seconds without a message. */

@@ -3,7 +3,7 @@ import type { Append, LogEntry } from '../../store/text/textStore.ts'
 import { updatesAfter } from '../connection/stockCopy.ts'
 import type { RoomText } from '../planText.ts'
 import type { Sender } from '../validate/missedEdits.ts'
-import { scanUpdate } from '../validate/scanUpdate.ts'
+import { rangesOf } from '../validate/scanUpdate.ts'
 import { groupIntoRows, type BatchRow, toAppend } from './rows.ts'
 import {
   type FrameAdmission,
@@ -79,9 +79,9 @@ export class Batch {
 
   /** Whether the verdicts still hold after rows from other relays. Updates of different client ids commute. */
   canFollow(missed: readonly LogEntry[]): boolean {
-    const clients = new Set<number>()
-    for (const { update } of missed)
-      scanUpdate(update, { struct: (client) => void clients.add(client), deletion: () => undefined })
+    const clients = new Set(
+      missed.flatMap(({ update }) => rangesOf(update).structs.map(({ client }) => client)),
+    )
     const writes = missed.map(remoteWrite)
     return this.rows
       .flatMap(({ frames }) => frames)

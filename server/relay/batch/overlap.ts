@@ -1,6 +1,6 @@
 /** Private API: a deleted element's content must be in the delete set too. */
 import { RangeSet } from '../validate/rangeSet.ts'
-import { scanUpdate } from '../validate/scanUpdate.ts'
+import { rangesOf } from '../validate/scanUpdate.ts'
 
 /**
  * Whether one of `edits` changes content that `update` deletes. Yjs moves a block by deleting and copying it, so such
@@ -10,27 +10,22 @@ import { scanUpdate } from '../validate/scanUpdate.ts'
  * between older deletions, which only costs a retry.
  */
 export function deletesEditedContent(update: Uint8Array, edits: readonly Uint8Array[]): boolean {
-  const deleted = new RangeSet()
+  let deleted: RangeSet
   try {
-    scanUpdate(update, {
-      struct: () => undefined,
-      deletion: (client, from, to) => deleted.add(client, from, to),
-    })
+    deleted = new RangeSet(rangesOf(update).deletions)
   } catch {
     // Malformed: validation refuses it.
     return false
   }
-  let found = false
-  for (const edit of edits)
-    scanUpdate(edit, {
-      struct: (_client, _from, _to, references) => {
-        found ||=
-          references.length > 0 &&
-          references.every(({ client, clock }) => deleted.covers(client, clock, clock + 1))
-      },
-      deletion: (client, from, to) => {
-        found ||= deleted.overlaps(client, from, to)
-      },
-    })
-  return found
+  return edits
+    .map(rangesOf)
+    .some(
+      ({ structs, deletions }) =>
+        deletions.some(({ client, from, to }) => deleted.overlaps(client, from, to)) ||
+        structs.some(
+          ({ references }) =>
+            references.length > 0 &&
+            references.every(({ client, clock }) => deleted.covers(client, clock, clock + 1)),
+        ),
+    )
 }

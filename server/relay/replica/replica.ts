@@ -2,7 +2,7 @@ import type * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { applyAll, docOfLog } from '../../store/text/apply.ts'
 import { clashes } from '../validate/clash.ts'
-import { areAllDeleted, liveLength, stripKnownDeletions } from '../validate/deleteSet.ts'
+import { liveLength, stripKnownDeletions } from '../validate/deleteSet.ts'
 import {
   type CandidateUpdate,
   type TextIndex,
@@ -45,15 +45,15 @@ export class WorkerReplica {
     const doc = this.current()
     if (candidate.sender !== undefined && clashes(doc, candidate.update, summary, candidate.sender))
       return { kind: 'refused', code: 'conflict' }
-    if (structs.length === 0 && areAllDeleted(doc, deletions)) return { kind: 'known' }
+    const deletes = liveLength(doc, deletions)
+    if (structs.length === 0 && deletes === 0) return { kind: 'known' }
     const clients = [...next.keys()]
     if (candidate.dryRun || candidate.barredClients.some((client) => next.has(client)))
       return { kind: 'withheld', clients }
     const update = missingPart(stripKnownDeletions(candidate.update, summary, doc), summary, () =>
       index.vector(),
     )
-    const deletes = liveLength(doc, deletions)
-    if (!applyNew({ log: update, clients, structs }, doc)) return { kind: 'corrupted' }
+    if (!applyNew(update, summary, doc)) return { kind: 'corrupted' }
     this.bytes += update.byteLength
     index.cache.recordFromReplica(summary, doc)
     index.advanceClocks(summary)

@@ -1,27 +1,12 @@
 import * as Y from 'yjs'
 import { SYNC, syncFrame } from '#shared/wire/messages.ts'
 import type { StoredText } from '../../store/text/textStore.ts'
-import { scanUpdate } from '../validate/scanUpdate.ts'
+import { rangesOf } from '../validate/scanUpdate.ts'
 
 /** Bounded because merging is quadratic. */
 const MAX_MERGED_UPDATES = 50
 /** Larger updates are cheaper to send as separate frames. */
 const MAX_MERGEABLE_BYTES = 1024
-
-const ALONE = { writes: true, deletes: true }
-
-function kindsOf(update: Uint8Array): { writes: boolean; deletes: boolean } {
-  const kinds = { writes: false, deletes: false }
-  scanUpdate(update, {
-    struct: () => {
-      kinds.writes = true
-    },
-    deletion: () => {
-      kinds.deletes = true
-    },
-  })
-  return kinds
-}
 
 /**
  * Merges small consecutive updates, but never an insertion with an earlier deletion. Yjs applies an update's
@@ -33,15 +18,16 @@ export function* mergeTail(tail: readonly Uint8Array[]): Generator<Uint8Array> {
   for (const update of tail) {
     const isSmall = update.byteLength <= MAX_MERGEABLE_BYTES
     // A large update is sent alone and needs no scan.
-    const { writes, deletes } = isSmall ? kindsOf(update) : ALONE
+    const ranges = isSmall ? rangesOf(update) : null
+    const writes = ranges?.structs.length !== 0
     if (small.length > 0 && (!isSmall || small.length === MAX_MERGED_UPDATES || (isDeleted && writes))) {
       yield Y.mergeUpdates(small)
       small = []
       isDeleted = false
     }
-    if (isSmall) {
+    if (ranges !== null) {
       small.push(update)
-      isDeleted ||= deletes
+      isDeleted ||= ranges.deletions.length > 0
     } else yield update
   }
   if (small.length > 0) yield Y.mergeUpdates(small)

@@ -2,7 +2,7 @@ import { positionFrame, SYNC, syncFrame } from '#shared/wire/messages.ts'
 import { type ConnectionState, permittedView } from '../connection/connectionState.ts'
 import type { RoomText } from '../planText.ts'
 import { RangeSet } from '../validate/rangeSet.ts'
-import { KIND, scanUpdate, STRING } from '../validate/scanUpdate.ts'
+import { KIND, rangesOf, STRING } from '../validate/scanUpdate.ts'
 
 /** More is not parsed on the main thread. */
 const MAX_SCANNED_BYTES = 16 * 1024
@@ -10,19 +10,15 @@ const MAX_SCANNED_BYTES = 16 * 1024
 /** Whether the updates only type characters, and delete none of those. */
 function isPlainTyping(updates: readonly Uint8Array[]): boolean {
   if (updates.reduce((sum, { byteLength }) => sum + byteLength, 0) > MAX_SCANNED_BYTES) return false
-  const typed = new RangeSet()
-  let isPlain = true
-  for (const update of updates)
-    scanUpdate(update, {
-      struct: (client, from, to, _references, info) => {
-        isPlain &&= (info & KIND) === STRING
-        typed.add(client, from, to)
-      },
-      deletion: (client, from, to) => {
-        isPlain &&= !typed.overlaps(client, from, to)
-      },
-    })
-  return isPlain
+  const ranges = updates.map(rangesOf)
+  const structs = ranges.flatMap((one) => one.structs)
+  const typed = new RangeSet(structs)
+  return (
+    structs.every(({ info }) => (info & KIND) === STRING) &&
+    !ranges.some(({ deletions }) =>
+      deletions.some(({ client, from, to }) => typed.overlaps(client, from, to)),
+    )
+  )
 }
 
 /**

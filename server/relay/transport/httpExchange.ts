@@ -46,24 +46,15 @@ export async function exchange(
   }
   room = await relay.join(plan, connection)
   if (room !== null) {
-    if (!receiveAll(room, connection, frames)) ended.resolve('malformed')
+    if (
+      !frames.some(isSyncStep1) ||
+      !frames.every((frame) => isAccepted(frame) && room?.receive(connection, frame))
+    )
+      ended.resolve('malformed')
     const refusal = await ended.promise
     isOpen = false
     relay.leaveAndLinger(room, connection)
     return refusal === null ? { frames: response } : { refusal }
   }
   return { refusal: (await ended.promise) ?? 'server-fault' }
-}
-
-/** Returns false if the frames are not a valid exchange (shared/wire/exchange.ts). */
-function receiveAll(room: Room, connection: Connection, frames: readonly Uint8Array[]): boolean {
-  try {
-    return (
-      frames.some(isSyncStep1) &&
-      frames.every((frame) => isAccepted(frame) && room.receive(connection, frame))
-    )
-  } catch {
-    // lib0 throws on truncated input.
-    return false
-  }
 }

@@ -181,14 +181,7 @@ function listen(
   const queued: Buffer[] = []
   const deliver = (frame: Buffer): void => {
     if (socket.readyState !== WebSocket.OPEN) return
-    let isValid = false
-    try {
-      isValid = room.receive(connection, frame)
-    } catch {
-      // lib0 throws on truncated input; the sender is told by the close code.
-      isValid = false
-    }
-    if (!isValid) connection.close(1007, 'malformed')
+    if (!room.receive(connection, frame)) connection.close(1007, 'malformed')
     backpressure().consume(frame.byteLength)
   }
   const resume = (): void => {

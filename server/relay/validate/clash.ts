@@ -28,7 +28,7 @@ import {
   textOfItem,
 } from './neighbours.ts'
 import { RangeSet } from './rangeSet.ts'
-import { scanUpdate } from './scanUpdate.ts'
+import { rangesOf } from './scanUpdate.ts'
 import type { UpdateSummary } from './validateUpdate.ts'
 
 type TextNode = Y.XmlElement | Y.XmlText
@@ -44,18 +44,20 @@ const hasId = (set: RangeSet, id: Y.ID | null): boolean =>
 /** Compares each edit of an update with what its author had not seen at that place. */
 class ClashFinder {
   /** What the update deletes. */
-  private readonly own = new RangeSet()
-  private readonly unread = { inserted: new RangeSet(), deleted: new RangeSet() }
+  private readonly own: RangeSet
+  private readonly unread: { inserted: RangeSet; deleted: RangeSet }
   private readonly isLive: boolean
   private readonly isUnshown: (item: Y.Item) => boolean
   private readonly reworded: ReadonlySet<unknown>
   private readonly doc: Y.Doc
 
   constructor(doc: Y.Doc, summary: UpdateSummary, sender: Sender) {
-    const { inserted, deleted } = this.unread
-    for (const { client, from, to } of summary.deletions) this.own.add(client, from, to)
-    for (const update of sender.unread)
-      scanUpdate(update, { struct: inserted.add.bind(inserted), deletion: deleted.add.bind(deleted) })
+    const unread = sender.unread.map(rangesOf)
+    this.own = new RangeSet(summary.deletions)
+    this.unread = {
+      inserted: new RangeSet(unread.flatMap(({ structs }) => structs)),
+      deleted: new RangeSet(unread.flatMap(({ deletions }) => deletions)),
+    }
     this.doc = doc
     this.isLive = isLiveTyping(sender, summary)
     this.isUnshown = this.isLive || sender.vector !== null ? () => false : unshownBy(doc, summary)

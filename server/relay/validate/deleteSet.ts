@@ -6,13 +6,6 @@ import { type ClockRange, nextClock, structsIn } from '#shared/text/yjsInternals
 /** Smaller delete sets are cheaper to store than to filter. */
 const MIN_DELETIONS_TO_STRIP = 64
 
-/** Whether the whole range is known and deleted. */
-function isDeleted(replica: Y.Doc, range: ClockRange): boolean {
-  if (range.to > nextClock(replica, range.client)) return false
-  for (const struct of structsIn(replica, range)) if (!struct.deleted) return false
-  return true
-}
-
 /** The number of clocks in these ranges that are known and not deleted. */
 export function liveLength(replica: Y.Doc, runs: readonly ClockRange[]): number {
   let clocks = 0
@@ -21,9 +14,6 @@ export function liveLength(replica: Y.Doc, runs: readonly ClockRange[]): number 
       if (!deleted) clocks += Math.min(range.to, id.clock + length) - Math.max(range.from, id.clock)
   return clocks
 }
-
-export const areAllDeleted = (replica: Y.Doc, deletions: readonly ClockRange[]): boolean =>
-  deletions.every((run) => isDeleted(replica, run))
 
 /**
  * Removes deletions that the replica already has. Yjs includes the full delete set in every diff, which can add 100
@@ -35,7 +25,9 @@ export function stripKnownDeletions(
   replica: Y.Doc,
 ): Uint8Array {
   if (deletions.length < MIN_DELETIONS_TO_STRIP) return update
-  const left = deletions.filter((run) => !isDeleted(replica, run))
+  const left = deletions.filter(
+    (run) => run.to > nextClock(replica, run.client) || liveLength(replica, [run]) > 0,
+  )
   if (left.length === deletions.length) return update
   const runs = Map.groupBy(left, ({ client }) => client)
   const encoder = encoding.createEncoder()

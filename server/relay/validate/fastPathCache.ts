@@ -2,6 +2,7 @@ import * as Y from 'yjs'
 import { type ClockRange, containerItem, structAt, structsIn } from '#shared/text/yjsInternals.ts'
 import { isSameText, ParentIndex, type TextId } from './parentIndex.ts'
 import { RangeSet } from './rangeSet.ts'
+import { rangesOf } from './scanUpdate.ts'
 import type { UpdateSummary } from './validateUpdate.ts'
 
 /** Cache size per plan. Continuous typing adds to one range. */
@@ -49,6 +50,16 @@ export class FastPathCache {
     return (
       structs.length > 0 || deletions.some(({ client, from, to }) => this.live.overlaps(client, from, to))
     )
+  }
+
+  /** Whether the other updates, which are recorded, are all in other text nodes than this one's typing. */
+  isApart({ structs, deletions }: UpdateSummary, others: readonly Uint8Array[]): boolean {
+    const own = deletions.length === 0 ? this.textOf(structs) : null
+    const isElsewhere = ({ client, from, to }: ClockRange): boolean =>
+      [from, to - 1].every(
+        (clock) => own !== null && !isSameText(this.parents.textOf(client, clock) ?? own, own),
+      )
+    return others.map(rangesOf).every((ranges) => [...ranges.structs, ...ranges.deletions].every(isElsewhere))
   }
 
   /** The text node that all structs insert characters into, or null if there is no single known one. */

@@ -1,7 +1,7 @@
 /** Works out which edits the author of an update had not seen, when its sender names no log position (RULES W13). */
 import * as Y from 'yjs'
 import { FRONT } from '#shared/text/roots.ts'
-import { containerItem, nextClock, structAt, structsIn } from '#shared/text/yjsInternals.ts'
+import { containerItem, nextClock, structAt, structsIn, structsSince } from '#shared/text/yjsInternals.ts'
 import type { RangeSet } from './rangeSet.ts'
 import type { UpdateSummary } from './validateUpdate.ts'
 
@@ -35,9 +35,8 @@ export function refusalMark(): Uint8Array {
 export const isLiveTyping = ({ client, isBacklog }: Sender, { next }: UpdateSummary): boolean =>
   !isBacklog && (client === null || [...next.keys()].every((writer) => writer === client))
 
-/** Whether the update only types on behind its author's last character, with nothing to clash with. */
+/** Whether the update inserts only behind its author's last character, where it can clash only with an unread edit. */
 export const onlyTypesOn = (sender: Sender, summary: UpdateSummary): boolean =>
-  sender.unread.length === 0 &&
   isLiveTyping(sender, summary) &&
   summary.structs.every(
     ({ client, from, references: [id] }) => id?.client === client && id.clock === from - 1,
@@ -53,14 +52,13 @@ export function blockOfWords(parent: unknown, { content }: Y.Item): unknown {
 export function rewordedSince(doc: Y.Doc, vector: Uint8Array, deleted: RangeSet): Set<unknown> {
   const seen = Y.decodeStateVector(vector)
   const blocks = new Set<unknown>()
-  for (const [client, to] of Y.decodeStateVector(Y.encodeStateVector(doc)))
-    for (const item of structsIn(doc, { client, from: 0, to })) {
-      const end = item.id.clock + item.length
-      const isLacking =
-        end > (seen.get(client) ?? 0) || (item.deleted && !deleted.covers(client, item.id.clock, end))
-      if (isLacking && item instanceof Y.Item && item.parentSub === null)
-        blocks.add(blockOfWords(item.parent, item))
-    }
+  for (const item of structsSince(doc)) {
+    const { client, clock } = item.id
+    const end = clock + item.length
+    const isLacking = end > (seen.get(client) ?? 0) || (item.deleted && !deleted.covers(client, clock, end))
+    if (isLacking && item instanceof Y.Item && item.parentSub === null)
+      blocks.add(blockOfWords(item.parent, item))
+  }
   blocks.delete(null)
   return blocks
 }

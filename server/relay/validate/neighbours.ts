@@ -1,7 +1,7 @@
 /** Reads a text outwards from an edit, deleted characters included. */
-import * as Y from 'yjs'
+import type * as Y from 'yjs'
 import { NUMERALS } from '#shared/plan/compare/splitTokens.ts'
-import type { ClockRange } from '#shared/text/yjsInternals.ts'
+import { type ClockRange, textOfStruct } from '#shared/text/yjsInternals.ts'
 
 /** One character, or with an empty `char` a mark, a node or a deleted run. */
 export type Piece = ClockRange & { item: Y.Item; char: string }
@@ -9,8 +9,7 @@ export type Piece = ClockRange & { item: Y.Item; char: string }
 export const DIGIT = new RegExp(`[\\p{Nd}${NUMERALS}]`, 'u')
 const SEPARATOR = /[.,:/年月-]/u
 
-export const textOfItem = ({ content, deleted }: Y.Item): string =>
-  !deleted && content instanceof Y.ContentString ? content.str : ''
+export const textOfItem = (item: Y.Item): string => (item.deleted ? '' : textOfStruct(item))
 
 /** The pieces to the right (1) or left (-1) of one of an item's clocks. Without a clock, the item is included. */
 export function* piecesFrom(first: Y.Item | null, step: 1 | -1, start?: number): Generator<Piece> {
@@ -20,9 +19,11 @@ export function* piecesFrom(first: Y.Item | null, step: 1 | -1, start?: number):
     const from = isCut && step > 0 ? start + 1 : clock
     const to = isCut && step < 0 ? start : clock + item.length
     const text = textOfItem(item)
-    if (text === '' && from < to) yield { item, client, from, to, char: '' }
-    for (let at = step > 0 ? from : to - 1; text !== '' && at >= from && at < to; at += step)
-      yield { item, client, from: at, to: at + 1, char: text.charAt(at - clock) }
+    if (from >= to) continue
+    if (text === '') yield { item, client, from, to, char: '' }
+    else
+      for (let at = step > 0 ? from : to - 1; at >= from && at < to; at += step)
+        yield { item, client, from: at, to: at + 1, char: text.charAt(at - clock) }
   }
 }
 

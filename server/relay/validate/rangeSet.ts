@@ -1,4 +1,5 @@
 import { countLeading } from '#shared/plan/lib/countLeading.ts'
+import type { ClockRange } from '#shared/text/yjsInternals.ts'
 
 /** A set of Yjs ids, stored as clock ranges per client. */
 export class RangeSet {
@@ -6,6 +7,10 @@ export class RangeSet {
   readonly ends = new Map<number, number[]>()
   /** The number of ranges. */
   size = 0
+
+  constructor(ranges: readonly ClockRange[] = []) {
+    for (const { client, from, to } of ranges) this.add(client, from, to)
+  }
 
   /** Index of the first boundary above `clock`. An odd index means that the clock is inside a range. */
   private static after(ends: readonly number[], clock: number): number {

@@ -9,6 +9,7 @@
  * Private API: reads the bytes of Yjs's update format v1, as deleteSet.ts does.
  */
 import { BODY, FRONT } from '#shared/text/roots.ts'
+import type { ClockRange } from '#shared/text/yjsInternals.ts'
 
 /** Reported to the sender as the refusal `malformed`. */
 export class Malformed extends Error {
@@ -33,6 +34,7 @@ export type UpdateVisitor = {
   deletion: (client: number, from: number, to: number) => void
 }
 export type Reference = { client: number; clock: number }
+type ScannedStruct = ClockRange & { references: readonly Reference[]; info: number }
 
 /** Mask for the content kind in the info byte. */
 export const KIND = 31
@@ -278,4 +280,15 @@ export function scanUpdate(update: Uint8Array, visitor: UpdateVisitor, limits = 
   }
   if (reader.left() > 0) throw new Malformed('bytes follow the update')
   return deletionsAt
+}
+
+/** What `scanUpdate` reports, as lists. */
+export function rangesOf(update: Uint8Array): { structs: ScannedStruct[]; deletions: ClockRange[] } {
+  const structs: ScannedStruct[] = []
+  const deletions: ClockRange[] = []
+  scanUpdate(update, {
+    struct: (client, from, to, references, info) => void structs.push({ client, from, to, references, info }),
+    deletion: (client, from, to) => void deletions.push({ client, from, to }),
+  })
+  return { structs, deletions }
 }

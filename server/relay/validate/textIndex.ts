@@ -66,7 +66,8 @@ export class TextIndex {
     if (summary.kind !== 'compared') return summary
     const { structs, deletions, next } = summary
     if (structs.length === 0 && deletions.length === 0) return { kind: 'known' }
-    if (sender !== undefined && !onlyTypesOn(sender, summary)) return summary
+    if (sender !== undefined && !(onlyTypesOn(sender, summary) && this.cache.isApart(summary, sender.unread)))
+      return summary
     const isFastPath = this.cache.accepts(summary)
     const clients = [...next.keys()]
     if ((isFastPath || structs.length > 0) && (dryRun || barredClients.some((client) => next.has(client))))

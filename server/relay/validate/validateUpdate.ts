@@ -2,12 +2,13 @@ import * as Y from 'yjs'
 import {
   MAX_CLIENTS_PER_UPDATE,
   MAX_CLOCKS_PER_UPDATE,
+  MAX_FRAME_BYTES,
   MAX_UPDATE_BYTES,
 } from '#shared/plan/validation/limits.ts'
 import type { RefusalCode } from '#shared/plan/validation/refusals.ts'
 import { type ClockRange, hasPendingUpdates, nextClock } from '#shared/text/yjsInternals.ts'
 import { applyAll, ApplyTimeoutError } from '../../store/text/apply.ts'
-import { areAllDeleted } from './deleteSet.ts'
+import { liveLength } from './deleteSet.ts'
 import {
   KIND,
   ORIGINS,
@@ -22,23 +23,20 @@ import { areSiblings, isRenderable } from './structure.ts'
 
 /**
  * Updates are validated before they are applied, because y-protocols swallows exceptions and Yjs cannot roll back.
- * `log` is the part of the update that the replica lacks.
+ * 'gap': a dependency is missing, or a struct partly overlaps known clocks. The sender must resync.
  */
-export type Validation =
-  | { kind: 'new'; log: Uint8Array; clients: number[]; structs: readonly NewStruct[] }
+type Rejection = { kind: 'gap' } | { kind: 'refused'; code: RefusalCode }
+
+/** `update` is the part that the document lacked. */
+export type ApplyResult =
+  | { kind: 'new'; update: Uint8Array; clients: number[] }
   | { kind: 'known' }
-  /** A dependency is missing, or a struct partly overlaps known clocks. The sender must resync. */
-  | { kind: 'gap' }
-  | { kind: 'refused'; code: RefusalCode }
-
-type New = Extract<Validation, { kind: 'new' }>
-
-type NotNew = Exclude<Validation, New>
+  | Rejection
 
 /** A link, which is the largest mark, has three parts. */
 const VALUE_LIMITS: ValueLimits = { jsonLength: MAX_UPDATE_BYTES, parts: 500_000 }
 
-const refused = (code: RefusalCode): NotNew => ({ kind: 'refused', code })
+const refused = (code: RefusalCode): Rejection => ({ kind: 'refused', code })
 
 /** A struct with new clocks. If `typed`, it is a string item and `references` are its origins. */
 export type NewStruct = ClockRange & { references: readonly Reference[]; typed: boolean }
@@ -55,7 +53,7 @@ export type UpdateSummary = {
   next: ReadonlyMap<number, number>
 }
 
-function scan(update: Uint8Array, state: (client: number) => number): UpdateSummary | NotNew {
+function scan(update: Uint8Array, state: (client: number) => number): UpdateSummary | Rejection {
   const next = new Map<number, number>()
   const known = (client: number): number => next.get(client) ?? state(client)
   const structs: NewStruct[] = []
@@ -94,7 +92,7 @@ export function compareClocks(
   update: Uint8Array,
   state: (client: number) => number,
   limit: number,
-): UpdateSummary | NotNew {
+): UpdateSummary | Rejection {
   if (update.byteLength > limit) return refused('too-large')
   try {
     return scan(update, state)
@@ -110,28 +108,14 @@ export const missingPart = (
   vector: () => Uint8Array,
 ): Uint8Array => (partlyKnown ? Y.diffUpdate(update, vector()) : update)
 
-/** Classifies an update without changing the replica. */
-export function validateUpdate(
-  update: Uint8Array,
-  replica: Y.Doc,
-  limit: number = MAX_UPDATE_BYTES,
-): Validation {
-  const compared = compareClocks(update, (client) => nextClock(replica, client), limit)
-  if (compared.kind !== 'compared') return compared
-  const { structs, deletions, next } = compared
-  if (structs.length === 0 && areAllDeleted(replica, deletions)) return { kind: 'known' }
-  const log = missingPart(update, compared, () => Y.encodeStateVector(replica))
-  return { kind: 'new', log, clients: [...next.keys()], structs }
-}
-
 /**
  * Applies a validated update. Returns false if Yjs threw, timed out or produced an invalid structure; the replica
  * must then be discarded. Throws if the timeout was caused by a stalled machine.
  */
-export function applyNew({ log, clients, structs }: Omit<New, 'kind'>, replica: Y.Doc): boolean {
-  const from = new Map(clients.map((client) => [client, nextClock(replica, client)]))
+export function applyNew(update: Uint8Array, { next, structs }: UpdateSummary, replica: Y.Doc): boolean {
+  const from = new Map([...next.keys()].map((client) => [client, nextClock(replica, client)]))
   try {
-    applyAll(replica, [log])
+    applyAll(replica, [update])
   } catch (cause) {
     if (cause instanceof ApplyTimeoutError && !cause.wasBusy) throw cause
     // Well-formed, but Yjs cannot integrate it.
@@ -140,20 +124,14 @@ export function applyNew({ log, clients, structs }: Omit<New, 'kind'>, replica: 
   return !hasPendingUpdates(replica) && areSiblings(replica, structs) && isRenderable(replica, from)
 }
 
-export type ApplyResult =
-  | { kind: 'new'; update: Uint8Array; clients: number[] }
-  | Exclude<Validation, { kind: 'new' }>
-
 /** For a scratch document, such as a new plan's: a refused update may leave it corrupted. */
-export function validateAndApply(
-  update: Uint8Array,
-  scratch: Y.Doc,
-  limit: number = MAX_UPDATE_BYTES,
-): ApplyResult {
-  const validation = validateUpdate(update, scratch, limit)
-  if (validation.kind !== 'new') return validation
-  if (!applyNew(validation, scratch)) return { kind: 'refused', code: 'malformed' }
-  return { kind: 'new', update: validation.log, clients: validation.clients }
+export function validateAndApply(update: Uint8Array, scratch: Y.Doc): ApplyResult {
+  const summary = compareClocks(update, (client) => nextClock(scratch, client), MAX_FRAME_BYTES)
+  if (summary.kind !== 'compared') return summary
+  if (summary.structs.length === 0 && liveLength(scratch, summary.deletions) === 0) return { kind: 'known' }
+  const missing = missingPart(update, summary, () => Y.encodeStateVector(scratch))
+  if (!applyNew(missing, summary, scratch)) return refused('malformed')
+  return { kind: 'new', update: missing, clients: [...summary.next.keys()] }
 }
 
 export function isStateVector(bytes: Uint8Array): boolean {

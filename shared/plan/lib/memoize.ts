@@ -2,7 +2,10 @@
 const MAX_ENTRIES = 2_000
 
 /** Memoizes a pure function of a string. */
-export function memoize<T>(work: (words: string) => T, maxEntries = MAX_ENTRIES): (words: string) => T {
+export function memoize<T, K extends string = string>(
+  work: (words: K) => T,
+  maxEntries = MAX_ENTRIES,
+): (words: K) => T {
   const known = new Map<string, T>()
   return (words) => {
     const before = known.get(words)

@@ -1,9 +1,9 @@
 import { z } from 'zod'
 import { UserId } from '#shared/plan/ids.ts'
-import { MAX_ANONYMOUS_BODY_BYTES, MAX_INVITE_USES } from '#shared/plan/validation/limits.ts'
+import { MAX_INVITE_USES } from '#shared/plan/validation/limits.ts'
 import { mayChangeRole } from '#shared/record/permissions.ts'
 import { InvitePeek, Me } from '../api.ts'
-import { Empty, LinkToken, Name, TokenBody } from '../fields.ts'
+import { anonymous, Empty, LinkToken, Name, TokenBody } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
 
 /** Claims an unclaimed roster entry (`user`) or gives a new name. */
@@ -23,22 +23,18 @@ export type InvitePreview = z.infer<typeof InvitePreview>
 
 export const joinApi = {
   peek: {
-    method: 'POST',
+    ...anonymous,
     path: '/invites/peek',
     summary: 'Preview an invitation',
-    auth: 'public',
     body: TokenBody,
-    maxBodyBytes: MAX_ANONYMOUS_BODY_BYTES,
     response: InvitePreview,
   },
   accept: {
-    method: 'POST',
+    ...anonymous,
     path: '/join',
     summary:
       'Accept an invitation; 200 if already signed in, and `approval-required` if the chair must be asked',
-    auth: 'public',
     body: JoinBody,
-    maxBodyBytes: MAX_ANONYMOUS_BODY_BYTES,
     response: Me,
     statuses: [201, 200],
   },

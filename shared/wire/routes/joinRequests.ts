@@ -1,9 +1,8 @@
 import { z } from 'zod'
 import { PlanId } from '#shared/plan/ids.ts'
-import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/validation/limits.ts'
 import { Role } from '#shared/record/roles.ts'
 import { Me } from '../api.ts'
-import { Empty, LinkToken, Name, TokenBody } from '../fields.ts'
+import { anonymous, Empty, LinkToken, Name, TokenBody } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
 
 /** The first of `invite`, `plan` and `committee` that is given chooses the committee. */
@@ -55,8 +54,6 @@ export const RequestDecision = z
   ])
   .describe('An approval repeats the row’s `claim` and `signsInAs`, and gets 409 if they have changed.')
 export type RequestDecision = z.infer<typeof RequestDecision>
-
-const anonymous = { method: 'POST', auth: 'public', maxBodyBytes: MAX_ANONYMOUS_BODY_BYTES } as const
 
 export const joinRequestApi = {
   ask: {

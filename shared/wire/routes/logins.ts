@@ -1,8 +1,7 @@
 import { z } from 'zod'
-import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/validation/limits.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import { LoginMade, LoginPeek, Me } from '../api.ts'
-import { TokenBody, UserParams } from '../fields.ts'
+import { anonymous, TokenBody, UserParams } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
 
 /** `endOthers` ends the person's sessions on all other devices, at once. */
@@ -30,21 +29,17 @@ export const loginApi = {
     statuses: [201],
   },
   peek: {
-    method: 'POST',
+    ...anonymous,
     path: '/logins/peek',
     summary: 'Preview a login link',
-    auth: 'public',
     body: TokenBody,
-    maxBodyBytes: MAX_ANONYMOUS_BODY_BYTES,
     response: LoginPeek,
   },
   redeem: {
-    method: 'POST',
+    ...anonymous,
     path: '/login',
     summary: 'Sign in with a login link; 200 if already signed in as its owner',
-    auth: 'public',
     body: TokenBody,
-    maxBodyBytes: MAX_ANONYMOUS_BODY_BYTES,
     response: Me,
     statuses: [201, 200],
   },

@@ -1,7 +1,7 @@
 import * as encoding from 'lib0/encoding'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { validateUpdate } from '../../../server/relay/validate/validateUpdate.ts'
+import { validateAndApply } from '../../../server/relay/validate/validateUpdate.ts'
 import { FRONT } from '#shared/text/schema.ts'
 
 const GC = 0
@@ -24,14 +24,14 @@ test.each([
 ])(
   '[P7][W3] a %s struct with item flags is malformed, because Yjs applies it but cannot merge it',
   (_what, kind) => {
-    expect(validateUpdate(update(section(7, 2, [kind, 3])), new Y.Doc()).kind).toBe('new')
+    expect(validateAndApply(update(section(7, 2, [kind, 3])), new Y.Doc()).kind).toBe('new')
     for (const bit of ITEM_BITS)
-      expect(validateUpdate(update(section(7, 2, [kind | bit, 3])), new Y.Doc())).toEqual(MALFORMED)
+      expect(validateAndApply(update(section(7, 2, [kind | bit, 3])), new Y.Doc())).toEqual(MALFORMED)
   },
 )
 
 test('[P7][W3] a client section with only skips is malformed, because it would log an unclaimed client id', () => {
-  expect(validateUpdate(update(section(8, 0, [SKIP, 3]), section(7, 2)), new Y.Doc())).toEqual(MALFORMED)
+  expect(validateAndApply(update(section(8, 0, [SKIP, 3]), section(7, 2)), new Y.Doc())).toEqual(MALFORMED)
 })
 
 /** An update with one format attribute of this JSON value. */
@@ -44,9 +44,9 @@ function formatted(value: string): Uint8Array {
 }
 
 test('[P4][W3] a JSON number that overflows to Infinity is malformed', () => {
-  expect(validateUpdate(formatted('{"size":1e9}'), new Y.Doc()).kind).toBe('new')
+  expect(validateAndApply(formatted('{"size":1e9}'), new Y.Doc()).kind).toBe('new')
   for (const value of ['1e999', '{"size":-1e999}'])
-    expect(validateUpdate(formatted(value), new Y.Doc())).toEqual(MALFORMED)
+    expect(validateAndApply(formatted(value), new Y.Doc())).toEqual(MALFORMED)
 })
 
 const deleting = (...sections: number[][]): Uint8Array =>
@@ -55,17 +55,17 @@ const deleting = (...sections: number[][]): Uint8Array =>
 test('[P7][W3] a delete set with repeated or unordered ranges is malformed', () => {
   const doc = new Y.Doc()
   Y.applyUpdate(doc, update(section(7, 9), section(5, 9)))
-  expect(validateUpdate(deleting([7, 2, 0, 2, 4, 2], [5, 1, 0, 9]), doc).kind).toBe('known')
-  expect(validateUpdate(deleting([7, 2, 0, 4, 0, 4]), doc)).toEqual(MALFORMED)
-  expect(validateUpdate(deleting([7, 2, 4, 2, 0, 2]), doc)).toEqual(MALFORMED)
-  expect(validateUpdate(deleting([7, 1, 0, 2], [7, 1, 4, 2]), doc)).toEqual(MALFORMED)
+  expect(validateAndApply(deleting([7, 2, 0, 2, 4, 2], [5, 1, 0, 9]), doc).kind).toBe('known')
+  expect(validateAndApply(deleting([7, 2, 0, 4, 0, 4]), doc)).toEqual(MALFORMED)
+  expect(validateAndApply(deleting([7, 2, 4, 2, 0, 2]), doc)).toEqual(MALFORMED)
+  expect(validateAndApply(deleting([7, 1, 0, 2], [7, 1, 4, 2]), doc)).toEqual(MALFORMED)
 })
 
 test('[P7][W3] an overlong varint is malformed, because NaN would pass every bounds check', () => {
   const doc = new Y.Doc()
   Y.applyUpdate(doc, update(section(7, 9)))
   const endless = [...Array<number>(150).fill(0x80), 0]
-  expect(validateUpdate(deleting([7, 1, 0, 2], [...endless, 0], [7, 1, 0, 2]), doc)).toEqual(MALFORMED)
+  expect(validateAndApply(deleting([7, 1, 0, 2], [...endless, 0], [7, 1, 0, 2]), doc)).toEqual(MALFORMED)
 })
 
 test('[P7][W3] a signed varint that Yjs cannot read is malformed, even next to known structs', () => {
@@ -73,6 +73,6 @@ test('[P7][W3] a signed varint that Yjs cannot read is malformed, even next to k
   Y.applyUpdate(doc, update(section(5, 9)))
   const withValue = (...number: number[]): Uint8Array =>
     update([1, 7, 0, 8, 1, FRONT.length, ...Buffer.from(FRONT), 1, 125, ...number], section(5, 9))
-  expect(validateUpdate(withValue(0xff, 0xff, 0xff, 0xff, 0x0f), doc).kind).toBe('new')
-  expect(validateUpdate(withValue(...Array<number>(8).fill(0xff), 1), doc)).toEqual(MALFORMED)
+  expect(validateAndApply(withValue(0xff, 0xff, 0xff, 0xff, 0x0f), doc).kind).toBe('new')
+  expect(validateAndApply(withValue(...Array<number>(8).fill(0xff), 1), doc)).toEqual(MALFORMED)
 })

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { validateAndApply } from '../../../server/relay/validate/validateUpdate.ts'
-import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { BODY, FRONT, NODE_DEPTH } from '#shared/text/schema.ts'
 import { paragraphOf } from '../../harness/rawClient.ts'
@@ -14,7 +13,7 @@ function verdictOf(act: (body: Y.XmlFragment, doc: Y.Doc) => void): string {
   Y.applyUpdate(doc, Y.encodeStateAsUpdate(replica))
   const before = Y.encodeStateVector(doc)
   doc.transact(() => act(doc.getXmlFragment(BODY), doc))
-  const received = validateAndApply(Y.encodeStateAsUpdate(doc, before), replica, MAX_FRAME_BYTES)
+  const received = validateAndApply(Y.encodeStateAsUpdate(doc, before), replica)
   return received.kind === 'refused' ? received.code : received.kind
 }
 

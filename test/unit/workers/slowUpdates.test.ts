@@ -4,7 +4,6 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import * as Y from 'yjs'
 import { validateAndApply } from '../../../server/relay/validate/validateUpdate.ts'
 import { LEFT, STRING } from '../../../server/relay/validate/scanUpdate.ts'
-import { MAX_FRAME_BYTES } from '#shared/plan/validation/limits.ts'
 import { BODY, SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { InProcessRelay } from '../../harness/inProcessRelay.ts'
@@ -88,8 +87,7 @@ test('[soak][W18] a slow but legitimate replacement in 20,000 blocks is accepted
   const [doc, replica] = [new Y.Doc(), new Y.Doc()]
   const blocks = Array.from({ length: 20_000 }, () => paragraphOf('组织召开职工书屋座谈会，'.repeat(3)))
   doc.getXmlFragment(BODY).insert(0, blocks)
-  const send = () =>
-    validateAndApply(Y.encodeStateAsUpdate(doc, Y.encodeStateVector(replica)), replica, MAX_FRAME_BYTES).kind
+  const send = () => validateAndApply(Y.encodeStateAsUpdate(doc, Y.encodeStateVector(replica)), replica).kind
   expect(send()).toBe('new')
   doc.transact(() => {
     for (const { firstChild: text } of blocks) {
