@@ -300,7 +300,7 @@ test.each([[[]], [[SUBPROTOCOL]]])(
 test('[W13] on a stalled link, a stock client’s edit is refused only if it clashes with one that it has not read', async () => {
   const { plan, page, saved, doc, sockets, warn, outcome, text } = await openBoth()
   doc.once('update', () => replace(0, '2', '6')(doc))
-  replace(0, '春游', '2次春游')(page.doc)
+  atOnce(replace(0, '春游', '2次春游'))(page.doc)
   await page.until(() => page.text().includes('6次春游'))
 
   sockets[0]?.pause()
