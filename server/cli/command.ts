@@ -8,16 +8,9 @@ import { tr } from '../lib/locale.ts'
 import { databaseFile } from '../store/sqlite/connection.ts'
 import type { Store } from '../store/store.ts'
 import type { PlanRecord } from '../store/text/plans.ts'
+import { CliError } from './cliError.ts'
 
-/** An error that the operator can fix. The message is one sentence that says how. */
-export class CliError extends Error {
-  /** 2 for wrong words on the command line, 1 for everything else. */
-  readonly code: 1 | 2
-  constructor(message: string, code: 1 | 2 = 1) {
-    super(message)
-    this.code = code
-  }
-}
+export { CliError }
 
 /** A command's words and the settings; every command takes --data DIR (default GONGNI_DATA). */
 export type Given<O extends ParseArgsOptionsConfig> = {

@@ -25,7 +25,7 @@ import { errorMessage } from '../lib/errors.ts'
 import { terminalLanguage, tr } from '../lib/locale.ts'
 import { WHY_UNREADABLE } from '../lib/unreadable.ts'
 import { randomId } from '../store/secrets.ts'
-import { CliError } from './command.ts'
+import { CliError } from './cliError.ts'
 
 const unreadable = (file: string, why: Reason): CliError => new CliError(tr(...WHY_UNREADABLE[why](file)))
 

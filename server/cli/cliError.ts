@@ -1,0 +1,9 @@
+/** An error that the operator can fix. The message is one sentence that says how. */
+export class CliError extends Error {
+  /** 2 for wrong words on the command line, 1 for everything else. */
+  readonly code: 1 | 2
+  constructor(message: string, code: 1 | 2 = 1) {
+    super(message)
+    this.code = code
+  }
+}
