@@ -16,6 +16,7 @@ const GB = [0xd2, 0xbb, 0xa1, 0xa2, 0xb9, 0xa4, 0xbb, 0xe1, 0x32, 0x30, 0x32, 0x
 const BIG5 = [0xa4, 0x40, 0xa1, 0x42, 0xa4, 0x75, 0xb7, 0x7c, 0x32, 0x30, 0x32, 0x36, 0xa6, 0x7e]
 const SIMPLIFIED = '月份,事项\r\n3月,春游\r\n5月,棋赛'
 const TRADITIONAL = '月份,事項\r\n3月,春遊\r\n5月,棋賽'
+const GERMAN = 'Month,Task,Owner\r\nMarch,Quiz,Müßig\r\nMay,Fair,Anna'
 const ENGLISH = 'Month,Task,Budget\r\nMarch,Quiz,£20\r\nMay,Fair,£50'
 
 describe('decoding a text file', () => {
@@ -62,7 +63,7 @@ describe('decoding a text file', () => {
       Buffer.from('Tom\x92s quiz \x96 \x8020', 'latin1'),
       'Tom’s quiz – €20',
     ],
-    ['a Western word with two accents in a row', Buffer.from('Größe,20', 'latin1'), 'Größe,20'],
+    ['a Western word with two accents in a row', Buffer.from(GERMAN, 'latin1'), GERMAN],
     ['a text that starts like a bitmap', Buffer.from('BMI check,£20', 'latin1'), 'BMI check,£20'],
     ['a text that starts like a program', [...Buffer.from('MZ'), ...GB], 'MZ一、工会2026年'],
     [
