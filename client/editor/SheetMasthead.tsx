@@ -1,12 +1,14 @@
 import type { Editor } from '@tiptap/core'
-import { type CSSProperties, useCallback, useEffect, useRef, useState, useSyncExternalStore } from 'react'
+import { type CSSProperties, useCallback, useRef, useState, useSyncExternalStore } from 'react'
 import { flushSync } from 'react-dom'
 import type * as Y from 'yjs'
 import { type Masthead, MASTHEAD_FIELDS, MAX_LETTERHEAD_LENGTH } from '#shared/plan/blocks/masthead.ts'
 import { FRONT } from '#shared/text/roots.ts'
 import { useMessages } from '../i18n/messages.ts'
 import { isImeKey } from '../lib/ime.ts'
+import { useListener } from '../lib/useListener.ts'
 import { EDIT_MASTHEAD, setMasthead } from './commands/masthead.ts'
+import { useEditorEvent } from './commands/useEditorEvent.ts'
 import { layoutWords } from './messages/layout.ts'
 
 /** A stored field as it was typed; '' if there is none. */
@@ -34,19 +36,11 @@ export function SheetMasthead({ editor, doc, editable }: Props) {
   }
   const [isEditing, setEditing] = useState(false)
   const head = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    const edit = (): void => {
-      flushSync(() => setEditing(true))
-      head.current?.querySelector('input')?.focus()
-    }
-    const leave = (): void => setEditing(false)
-    addEventListener(EDIT_MASTHEAD, edit)
-    editor.on('focus', leave)
-    return () => {
-      removeEventListener(EDIT_MASTHEAD, edit)
-      editor.off('focus', leave)
-    }
-  }, [editor])
+  useListener([EDIT_MASTHEAD], () => {
+    flushSync(() => setEditing(true))
+    head.current?.querySelector('input')?.focus()
+  })
+  useEditorEvent(editor, 'focus', () => setEditing(false))
   if (!(isEditing && editable) && values.letterhead + values.documentNumber === '') return null
   return (
     <div

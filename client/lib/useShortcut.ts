@@ -1,5 +1,5 @@
-import { useEffect, useEffectEvent } from 'react'
 import { isShortcut, type Shortcut } from './shortcuts.ts'
+import { useListener } from './useListener.ts'
 
 type Options = {
   /** Otherwise the browser keeps the key. */
@@ -13,15 +13,10 @@ export function useShortcut(
   run: () => void,
   { when, inDialogs = false }: Options = {},
 ): void {
-  const onKey = useEffectEvent((event: KeyboardEvent): void => {
+  useListener(['keydown'], (event) => {
     if (!isShortcut(event, name) || when?.(event) === false) return
     if (!inDialogs && document.activeElement?.closest('dialog, [role$="dialog"]')) return
     event.preventDefault()
     run()
   })
-  useEffect(() => {
-    const listener = (event: KeyboardEvent): void => onKey(event)
-    addEventListener('keydown', listener)
-    return () => removeEventListener('keydown', listener)
-  }, [])
 }

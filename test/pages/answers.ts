@@ -34,7 +34,7 @@ export class Answers extends Region {
   /** Appears at a sum that was clicked. */
   readonly sumButton = this.page.locator('.answer-anchor > button')
   readonly section = new SectionSums(this.page)
-  readonly total = this.page.locator('.typed-sum input')
+  readonly total = this.page.locator('.form-popup input')
   private readonly editor = new Editor(this.page)
 
   constructor(page: Page) {

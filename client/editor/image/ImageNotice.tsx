@@ -1,19 +1,16 @@
-import type { Editor, EditorEvents } from '@tiptap/core'
-import { useEffect, useState } from 'react'
+import type { Editor } from '@tiptap/core'
+import { useState } from 'react'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
+import { useEditorEvent } from '../commands/useEditorEvent.ts'
 import './image.css'
 
 /** Says which images were not inserted, and why. */
 export function ImageNotice({ editor }: { editor: Editor }) {
   const common = useMessages(commonWords)
   const [messages, setMessages] = useState<readonly string[]>([])
-  useEffect(() => {
-    const show = (event: EditorEvents['imagesRejected']): void => setMessages(event.messages)
-    editor.on('imagesRejected', show)
-    return () => void editor.off('imagesRejected', show)
-  }, [editor])
+  useEditorEvent(editor, 'imagesRejected', (event) => setMessages(event.messages))
   if (messages.length === 0) return null
   return (
     <div role="alert" className="image-notice">

@@ -1,5 +1,6 @@
 /** The clipboard outlives a page, so the device remembers which lines are on it. It stores none of their words. */
 import { z } from 'zod'
+import { readStoredJson, writeStoredJson } from '../../lib/storedJson.ts'
 
 const KEY = 'gongni.cut'
 
@@ -11,19 +12,9 @@ const StoredCut = z.object({ text: z.string(), lines: z.array(CutLine) })
 
 /** The lines that were last cut, if they are from this text. Undefined if storage does not say. */
 export function readCut(text: string): CutLine[] | undefined {
-  try {
-    const stored = StoredCut.safeParse(JSON.parse(localStorage.getItem(KEY) ?? 'null')).data
-    return stored?.text === text ? stored.lines : undefined
-  } catch (cause) {
-    console.warn('cannot read which lines were cut:', cause)
-    return undefined
-  }
+  const stored = StoredCut.safeParse(readStoredJson(KEY)).data
+  return stored?.text === text ? stored.lines : undefined
 }
 
-export function storeCut(text: string, lines: readonly CutLine[]): void {
-  try {
-    localStorage.setItem(KEY, JSON.stringify({ text, lines }))
-  } catch (cause) {
-    console.warn('cannot store which lines were cut:', cause)
-  }
-}
+export const storeCut = (text: string, lines: readonly CutLine[]): void =>
+  writeStoredJson(KEY, { text, lines })

@@ -1,15 +1,9 @@
 import type { Transaction } from '@tiptap/pm/state'
 import { BlockId } from '#shared/plan/ids.ts'
+import { newId } from '../../lib/newId.ts'
 
 /** A fresh id for a block: 72 random bits, 12 URL-safe characters. */
-export function newBlockId(): BlockId {
-  const bytes = crypto.getRandomValues(new Uint8Array(9))
-  return BlockId.parse(
-    btoa(String.fromCharCode(...bytes))
-      .replaceAll('+', '-')
-      .replaceAll('/', '_'),
-  )
-}
+export const newBlockId = (): BlockId => BlockId.parse(newId(9))
 
 /** Marks a transaction that gives blocks other ids (paste/cutLines.ts). */
 export const CHANGES_IDS = 'changesIds'

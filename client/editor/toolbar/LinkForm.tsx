@@ -5,6 +5,7 @@ import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { joinWords } from '../../lib/joinWords.ts'
+import { Form } from '../../ui/Form.tsx'
 import { type DraftHolder, useDraft } from '../../ui/useDraft.ts'
 import { normalizeUrl } from './normalizeUrl.ts'
 
@@ -45,12 +46,9 @@ export function LinkForm({ editor, journal, ...props }: Props) {
     editor.commands.focus()
   }
   return (
-    <form
+    <Form
       className="toolbar-link"
-      onSubmit={(event) => {
-        event.preventDefault()
-        set()
-      }}
+      onSubmit={set}
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || isImeKey(event.nativeEvent)) return
         event.preventDefault()
@@ -85,6 +83,6 @@ export function LinkForm({ editor, journal, ...props }: Props) {
         {common.cancel}
       </button>
       {isBad && <p role="alert">{words.linkBad}</p>}
-    </form>
+    </Form>
   )
 }

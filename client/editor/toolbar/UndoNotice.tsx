@@ -1,8 +1,8 @@
 import type { Editor } from '@tiptap/core'
-import { useEffect } from 'react'
 import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Toast, useToast } from '../../ui/Toast.tsx'
+import { useEditorEvent } from '../commands/useEditorEvent.ts'
 
 const NAMED_ROWS = 3
 
@@ -10,11 +10,8 @@ const NAMED_ROWS = 3
 export function UndoNotice({ editor }: { editor: Editor }) {
   const words = useMessages(editorWords)
   const [text, setText] = useToast()
-  useEffect(() => {
-    const show = (rows: readonly string[]): void =>
-      setText(rows.length > 0 ? words.undoLeft(rows.slice(0, NAMED_ROWS), rows.length) : words.undoSkipped)
-    editor.on('undoSkipped', show)
-    return () => void editor.off('undoSkipped', show)
-  }, [editor, words, setText])
+  useEditorEvent(editor, 'undoSkipped', (rows) =>
+    setText(rows.length > 0 ? words.undoLeft(rows.slice(0, NAMED_ROWS), rows.length) : words.undoSkipped),
+  )
   return <Toast urgent className="toast-top" text={text} />
 }

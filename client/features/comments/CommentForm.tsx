@@ -1,4 +1,4 @@
-import { type ReactNode, type SyntheticEvent, useEffect, useId, useRef, useSyncExternalStore } from 'react'
+import { type ReactNode, useEffect, useId, useRef, useSyncExternalStore } from 'react'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
 import type { ThreadAudience } from '#shared/record/roles.ts'
 import { submitOnCtrlEnter } from '../../ui/submitOnCtrlEnter.ts'
@@ -12,6 +12,7 @@ import { MentionField } from './MentionField.tsx'
 import { withMentions } from './mentions.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
 
 type CommentFormProps = {
@@ -58,8 +59,7 @@ export function CommentForm(props: CommentFormProps) {
     field.current.selectionStart = field.current.value.length
   }, [focus])
 
-  const submit = (event: SyntheticEvent): void => {
-    event.preventDefault()
+  const submit = (): void => {
     if (!canSend) return
     onSend({
       ...withMentions(draft.text.trim(), journal.names.get()),
@@ -73,7 +73,7 @@ export function CommentForm(props: CommentFormProps) {
   }
   if (wasOpened && journal.isProjected.get()) return null
   return (
-    <form className="stack gap-2 comment-form" onSubmit={submit} onKeyDown={submitOnCtrlEnter}>
+    <Form className="stack gap-2 comment-form" onSubmit={submit} onKeyDown={submitOnCtrlEnter}>
       {children}
       <label htmlFor={id}>{label}</label>
       <MentionField
@@ -121,6 +121,6 @@ export function CommentForm(props: CommentFormProps) {
           {send}
         </Button>
       </div>
-    </form>
+    </Form>
   )
 }

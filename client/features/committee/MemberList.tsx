@@ -1,4 +1,4 @@
-import { type FormEvent, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 import type { UserId } from '#shared/plan/ids.ts'
 import { mayChangeRole } from '#shared/record/permissions.ts'
 import { Role } from '#shared/record/roles.ts'
@@ -14,6 +14,7 @@ import { Button } from '../../ui/Button.tsx'
 import type { RunAndRefetch } from '../../ui/change.ts'
 import { ConfirmButton, ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import { TextArea } from '../../ui/Field.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { optionsOf, Select } from '../../ui/Select.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { accessWords } from '../share/messages/access.ts'
@@ -33,8 +34,7 @@ function RosterForm({ change, onError }: Actions) {
   const [role, setRole] = useState<ListedRole>('delegate')
   const [known, setKnown] = useState(0)
   const names = text.split('\n').flatMap((line) => line.trim() || [])
-  const add = (event: FormEvent): void => {
-    event.preventDefault()
+  const add = (): void => {
     if (names.length === 0) return
     change(call(memberApi.addToRoster, { body: { names, role } })).then((added) => {
       setText('')
@@ -42,7 +42,7 @@ function RosterForm({ change, onError }: Actions) {
     }, onError)
   }
   return (
-    <form className="stack gap-2" onSubmit={add}>
+    <Form className="stack gap-2" onSubmit={add}>
       <TextArea label={words.rosterNames} rows={2} value={text} onChange={setText} />
       <div className="row">
         <Select
@@ -57,7 +57,7 @@ function RosterForm({ change, onError }: Actions) {
       <p className="hint" role="status">
         {known > 0 ? words.rosterKnown(known) : words.rosterIntro}
       </p>
-    </form>
+    </Form>
   )
 }
 

@@ -1,4 +1,4 @@
-import { type FormEvent, useEffect, useRef, useState, useSyncExternalStore } from 'react'
+import { useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/validation/limits.ts'
 import { CommentDecision } from '#shared/record/consultation.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
@@ -20,6 +20,7 @@ import { useUserNames } from '../../ui/useNames.ts'
 import { useTask } from '../../ui/useTask.ts'
 import { consultationWords } from './messages.ts'
 import type { AcceptTarget } from '../../editor/comments/acceptSuggestion.ts'
+import { Form } from '../../ui/Form.tsx'
 import { sendAnswer } from './sendAnswer.ts'
 import './consultation.css'
 
@@ -95,8 +96,7 @@ export function ThreadAnswer({ target, thread, role, stage, isOffered = true, on
     }
   }
   const needsReason = form?.decision !== 'accepted'
-  const submit = (event: FormEvent): void => {
-    event.preventDefault()
+  const submit = (): void => {
     if (form !== null && mayDecide) send(form.decision, form.text.trim())
   }
   return (
@@ -147,7 +147,7 @@ export function ThreadAnswer({ target, thread, role, stage, isOffered = true, on
       )}
       <ErrorNote error={task.error} />
       {form !== null && (
-        <form className="stack gap-2" onSubmit={submit} onKeyDown={submitOnCtrlEnter}>
+        <Form className="stack gap-2" onSubmit={submit} onKeyDown={submitOnCtrlEnter}>
           <TextArea
             autoFocus={takesFocus}
             label={needsReason ? words.reason : words.note}
@@ -177,7 +177,7 @@ export function ThreadAnswer({ target, thread, role, stage, isOffered = true, on
               {words.answer}
             </Button>
           </div>
-        </form>
+        </Form>
       )}
     </div>
   )

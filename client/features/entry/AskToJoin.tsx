@@ -10,6 +10,7 @@ import { cameWith } from '../../lib/router.ts'
 import { Button } from '../../ui/Button.tsx'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { Loading } from '../../ui/Loading.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { useTask } from '../../ui/useTask.ts'
@@ -132,12 +133,7 @@ function Ask({ plan, refused, onEntered, onWithdrawn }: AskProps) {
       ) : (
         <p>{isObjecting ? words.objecting : cameWith('link-ended') ? words.linkEnded : words.intro}</p>
       )}
-      <form
-        onSubmit={(event) => {
-          event.preventDefault()
-          ask()
-        }}
-      >
+      <Form onSubmit={ask}>
         <NameField label={words.name} value={name} onChange={setName} />
         {committee !== null && (
           <NameField label={words.committee} value={committee} onChange={setCommittee} />
@@ -146,7 +142,7 @@ function Ask({ plan, refused, onEntered, onWithdrawn }: AskProps) {
         <Button type="submit" variant="primary" disabled={task.isRunning}>
           {words.ask}
         </Button>
-      </form>
+      </Form>
     </EntryLayout>
   )
 }

@@ -16,6 +16,7 @@ import { savedMe } from '../../sync/storage/deviceIndex.ts'
 import { Button } from '../../ui/Button.tsx'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { SignOut } from '../account/SignOut.tsx'
 import { type EntryProps, LinkPending, NameField, useSending } from './entryForm.tsx'
 import { AskToJoin } from './lazyAskToJoin.tsx'
@@ -179,7 +180,7 @@ function JoinForm({ token, onEntered, onAsk }: JoinFormProps) {
     }
   })
   return (
-    <form onSubmit={submit}>
+    <Form onSubmit={submit}>
       <NameField label={words.who} hint={words.yourName} value={name} onChange={setName} />
       <ErrorNote error={error} />
       <div className="row">
@@ -190,7 +191,7 @@ function JoinForm({ token, onEntered, onAsk }: JoinFormProps) {
           <Button onClick={() => onAsk(name)}>{words.itIsMe}</Button>
         )}
       </div>
-    </form>
+    </Form>
   )
 }
 

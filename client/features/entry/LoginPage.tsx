@@ -10,6 +10,7 @@ import { SignOut } from '../account/SignOut.tsx'
 import { type EntryProps, LinkPending, useSending } from './entryForm.tsx'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
 import { Button } from '../../ui/Button.tsx'
+import { Form } from '../../ui/Form.tsx'
 
 const goHome = (): void => navigate('/', { replace: true })
 
@@ -52,12 +53,12 @@ export function LoginPage({ token, onEntered, onDone = goHome, badLink }: LoginP
   return (
     <EntryLayout help="devices" title={peek.committee}>
       <p>{words.loginIntro(user.name)}</p>
-      <form onSubmit={submit}>
+      <Form onSubmit={submit}>
         <ErrorNote error={error} />
         <Button type="submit" variant="primary" disabled={busy}>
           {words.goInAs(user.name)}
         </Button>
-      </form>
+      </Form>
     </EntryLayout>
   )
 }

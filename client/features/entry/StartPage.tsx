@@ -12,6 +12,7 @@ import { navigate } from '../../lib/router.ts'
 import { type EntryProps, LinkPending, NameField, useSending } from './entryForm.tsx'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
 import { Button } from '../../ui/Button.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import type { RecoverProps } from '../recovery/RecoverForm.tsx'
 
@@ -67,7 +68,7 @@ export default function StartPage({ token, onEntered }: EntryProps) {
       {/* Only what was found shows here, so that nobody starts anew by mistake. */}
       {!isDataMissing && waysBack}
       <p>{words.startIntro}</p>
-      <form onSubmit={submit}>
+      <Form onSubmit={submit}>
         <NameField
           label={entry.committee}
           hint={entry.committeeHint}
@@ -79,7 +80,7 @@ export default function StartPage({ token, onEntered }: EntryProps) {
         <Button type="submit" variant="primary" disabled={busy}>
           {words.begin}
         </Button>
-      </form>
+      </Form>
       <p>
         <Button variant="link" onClick={() => setChoice('recover')}>
           {words.usedBefore}

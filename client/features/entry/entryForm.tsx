@@ -1,4 +1,3 @@
-import type { FormEvent } from 'react'
 import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
 import type { Me } from '#shared/wire/api.ts'
 import { ResponseError } from '../../api/errors.ts'
@@ -39,17 +38,9 @@ export function NameField({
 }
 
 /** Sends a form once at a time and keeps what went wrong. */
-export function useSending(send: () => Promise<void>): {
-  submit: (event: FormEvent) => void
-  busy: boolean
-  error: unknown
-} {
+export function useSending(send: () => Promise<void>): { submit: () => void; busy: boolean; error: unknown } {
   const { run, isRunning, error } = useTask()
-  const submit = (event: FormEvent): void => {
-    event.preventDefault()
-    run(send)
-  }
-  return { submit, busy: isRunning, error }
+  return { submit: () => run(send), busy: isRunning, error }
 }
 
 /** While a link is looked at, and when it does not work: `sentence` says what to do about a bad one. */

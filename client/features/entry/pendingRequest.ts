@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { readStoredJson, writeStoredJson } from '../../lib/storedJson.ts'
 
 const KEY = 'gongni.1.request'
 
@@ -14,20 +15,8 @@ export type PendingRequest = z.infer<typeof PendingRequest>
 
 /** This browser's request to be let in. It outlives the page, because people close WeChat while they wait. */
 export function loadRequest(): PendingRequest | null {
-  try {
-    const request = PendingRequest.safeParse(JSON.parse(localStorage.getItem(KEY) ?? 'null')).data
-    return request !== undefined && request.until > Date.now() ? request : null
-  } catch (cause) {
-    console.warn('reading the request:', cause)
-    return null
-  }
+  const request = PendingRequest.safeParse(readStoredJson(KEY)).data
+  return request !== undefined && request.until > Date.now() ? request : null
 }
 
-export function saveRequest(request: PendingRequest | null): void {
-  try {
-    if (request === null) localStorage.removeItem(KEY)
-    else localStorage.setItem(KEY, JSON.stringify(request))
-  } catch (cause) {
-    console.warn('saving the request:', cause)
-  }
-}
+export const saveRequest = (request: PendingRequest | null): void => writeStoredJson(KEY, request)

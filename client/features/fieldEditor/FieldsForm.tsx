@@ -9,6 +9,7 @@ import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { PopoverClose } from '../../ui/Popover.tsx'
 import { RestoredHint } from '../../ui/RestoredHint.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
@@ -117,13 +118,10 @@ export function FieldsForm({ leaveRef, editor, opened, journal, onClose }: Field
     }
   }
   return (
-    <form
+    <Form
       ref={form}
       className="stack compact fix-form"
-      onSubmit={(event) => {
-        event.preventDefault()
-        void save(obstacle?.reason === 'conflict' ? obstacle.theirs : undefined)
-      }}
+      onSubmit={() => void save(obstacle?.reason === 'conflict' ? obstacle.theirs : undefined)}
     >
       <RestoredHint isRestored={kept.isRestored} />
       <FieldRow
@@ -164,6 +162,6 @@ export function FieldsForm({ leaveRef, editor, opened, journal, onClose }: Field
           {common.save}
         </Button>
       </div>
-    </form>
+    </Form>
   )
 }

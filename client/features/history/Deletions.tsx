@@ -8,6 +8,7 @@ import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { Field } from '../../ui/Field.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { useTask } from '../../ui/useTask.ts'
 import { authorWords } from './authorMessages.ts'
@@ -67,14 +68,7 @@ export function Deletions({ session, editor, now, onDone, onChoose }: DeletionsP
     <section className="stack gap-2 history-deletions" aria-label={words.title}>
       <h2 className="soft">{words.title}</h2>
       {(query !== '' || Boolean(data?.length)) && (
-        <form
-          role="search"
-          className="row gap-1"
-          onSubmit={(event) => {
-            event.preventDefault()
-            search(typed)
-          }}
-        >
+        <Form role="search" className="row gap-1" onSubmit={() => search(typed)}>
           <Field
             type="search"
             label={words.search}
@@ -86,7 +80,7 @@ export function Deletions({ session, editor, now, onDone, onChoose }: DeletionsP
             }}
           />
           <Button type="submit">{words.find}</Button>
-        </form>
+        </Form>
       )}
       <ErrorNote error={task.error ?? error} />
       {data?.length === 0 && !isLoading && <p className="soft">{query ? words.noMatch : words.none}</p>}

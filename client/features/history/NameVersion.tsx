@@ -9,6 +9,7 @@ import type { Journal } from '../../sync/record/journal.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { Field } from '../../ui/Field.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
 import { useTask } from '../../ui/useTask.ts'
 
@@ -69,17 +70,14 @@ function NameForm({ journal, seq, label, name: initial, onName, onClose }: NameF
   }
   const task = useTask()
   return (
-    <form
+    <Form
       className="box padded stack gap-2 history-name"
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || isImeKey(event.nativeEvent)) return
         event.preventDefault()
         close(false)
       }}
-      onSubmit={(event) => {
-        event.preventDefault()
-        task.run(() => onName(name.trim()).then(() => close(true)))
-      }}
+      onSubmit={() => task.run(() => onName(name.trim()).then(() => close(true)))}
     >
       <Field
         label={words.nameLabel}
@@ -99,6 +97,6 @@ function NameForm({ journal, seq, label, name: initial, onName, onClose }: NameF
           {common.save}
         </Button>
       </div>
-    </form>
+    </Form>
   )
 }

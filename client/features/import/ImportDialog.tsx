@@ -19,6 +19,8 @@ import { accountDrafts } from '../../sync/record/accountDrafts.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { Checkbox, TextArea } from '../../ui/Field.tsx'
+import { FileButton } from '../../ui/FileButton.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { type DraftHolder, type FormDraft, useDraft } from '../../ui/useDraft.ts'
 import { useMe } from '../../ui/useMe.ts'
 import './import.css'
@@ -92,7 +94,6 @@ function ImportForm({ plan, isLastYears = false, typed, onClose, onImport, place
   const [clutter, setClutter] = useState<readonly string[]>([])
   const [tag, setTag] = useState<string>()
   const [dropping, setDropping] = useState(false)
-  const input = useRef<HTMLInputElement>(null)
   const isWholePlan = outcome.kind === 'read' && chosen.length === 1 && place === 'new'
   const replacement = useRef<() => Imported | undefined>(null)
   const refuse = (why: Problem): void => {
@@ -178,7 +179,7 @@ function ImportForm({ plan, isLastYears = false, typed, onClose, onImport, place
       : null
 
   return (
-    <form
+    <Form
       className={dropping ? 'stack import-dropping' : 'stack'}
       onDragOver={(event) => {
         event.preventDefault()
@@ -186,8 +187,7 @@ function ImportForm({ plan, isLastYears = false, typed, onClose, onImport, place
       }}
       onDragLeave={() => setDropping(false)}
       onDrop={drop}
-      onSubmit={(event) => {
-        event.preventDefault()
+      onSubmit={() => {
         const draft = replacement.current?.()
         if (chosen.length === 0) return
         const plans = draft ? [draft] : chosen
@@ -216,21 +216,14 @@ function ImportForm({ plan, isLastYears = false, typed, onClose, onImport, place
         </p>
       )}
       <p className="row">
-        <Button small onClick={() => input.current?.click()}>
-          {words.open}
-        </Button>
-        <span className="hint import-drop">{words.drop}</span>
-        <input
-          ref={input}
-          type="file"
-          hidden
+        <FileButton
+          small
           accept=".txt,.md,.markdown,text/plain,text/markdown,.json,application/json,.docx,.doc,.wps,.xlsx,.xls,.et,.csv,.tsv,.html,.htm,.pdf,.ofd,.gongni-recovery"
-          onChange={(event) => {
-            open(event.target.files?.[0])
-            // Lets the same file be chosen again.
-            event.target.value = ''
-          }}
-        />
+          onFiles={([file]) => open(file)}
+        >
+          {words.open}
+        </FileButton>
+        <span className="hint import-drop">{words.drop}</span>
       </p>
       <OriginOffer plan={plan} upload={upload} onClose={onClose}>
         <ImportOutcome
@@ -281,7 +274,7 @@ function ImportForm({ plan, isLastYears = false, typed, onClose, onImport, place
           </Button>
         </div>
       </OriginOffer>
-    </form>
+    </Form>
   )
 }
 

@@ -13,6 +13,7 @@ import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { Field } from '../../ui/Field.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { exportWords } from '../export/messages.ts'
 import { materialWords } from './messages.ts'
 import type { Materials, Saved } from './useMaterials.ts'
@@ -21,13 +22,7 @@ function YearForm({ onSubmit }: { onSubmit: (year: number) => void }) {
   const words = useMessages(exportWords)
   const [year, setYear] = useState(() => String(planYear(new Date())))
   return (
-    <form
-      className="note tone-neutral stack gap-2"
-      onSubmit={(event) => {
-        event.preventDefault()
-        onSubmit(Number(year))
-      }}
-    >
+    <Form className="note tone-neutral stack gap-2" onSubmit={() => onSubmit(Number(year))}>
       <Field
         label={words.year}
         autoFocus
@@ -41,7 +36,7 @@ function YearForm({ onSubmit }: { onSubmit: (year: number) => void }) {
       <Button type="submit" variant="primary">
         {words.exportCalendar}
       </Button>
-    </form>
+    </Form>
   )
 }
 

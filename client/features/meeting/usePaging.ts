@@ -1,5 +1,6 @@
-import { type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
+import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
 import { isImeKey } from '../../lib/ime.ts'
+import { useListener } from '../../lib/useListener.ts'
 
 /** The share of the screen that one step scrolls, so that a line cut at the edge is seen whole. */
 const STEP = 0.8
@@ -65,7 +66,7 @@ export function usePaging(count: number): MeetingPaging {
   }, [place])
   useLayoutEffect(measure)
 
-  const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     const { key, shiftKey, ctrlKey, altKey, metaKey } = event
     if (key === 'Escape' && isInRoomField(event, scroller.current)) {
       // It leaves the field, not the meeting, so that a half-typed reason is kept.
@@ -78,17 +79,9 @@ export function usePaging(count: number): MeetingPaging {
     else if (key === 'Home' || key === 'End') show(key === 'Home' ? 0 : count - 1)
     else return
     event.preventDefault()
-  })
-  const onResize = useEffectEvent(measure)
-  useEffect(() => {
-    const listeners = { keydown: (event: KeyboardEvent) => onKeyDown(event), resize: () => onResize() }
-    // A dialog stops the arrow keys from bubbling.
-    addEventListener('keydown', listeners.keydown, true)
-    addEventListener('resize', listeners.resize)
-    return () => {
-      removeEventListener('keydown', listeners.keydown, true)
-      removeEventListener('resize', listeners.resize)
-    }
-  }, [])
+  }
+  // A dialog stops the arrow keys from bubbling.
+  useListener(['keydown'], onKeyDown, { capture: true })
+  useListener(['resize'], measure)
   return { index, scroller, hasMore, measure, turn, show }
 }

@@ -1,6 +1,7 @@
 import type { Editor } from '@tiptap/core'
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
+import { useEditorEvent } from '../../editor/commands/useEditorEvent.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 
 declare module '@tiptap/core' {
@@ -15,9 +16,6 @@ const HeadingPopover = lazyDialog(() => import('./HeadingPopover.tsx'))
 /** Opens the month picker for a whole month, from the menu of one of its items. */
 export function MonthHeadingPicker({ editor }: { editor: Editor }) {
   const [block, setBlock] = useState<BlockId | null>(null)
-  useEffect(() => {
-    editor.on('moveMonth', setBlock)
-    return () => void editor.off('moveMonth', setBlock)
-  }, [editor])
+  useEditorEvent(editor, 'moveMonth', setBlock)
   return block && <HeadingPopover key={block} {...{ editor, block }} onClose={() => setBlock(null)} />
 }

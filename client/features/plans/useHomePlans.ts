@@ -3,6 +3,7 @@ import { mutate as updateCache } from 'swr'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import type { Me } from '#shared/wire/api.ts'
+import { useListener } from '../../lib/useListener.ts'
 import { countUnsynced } from '../../sync/holdings/work.ts'
 import { type HomePlan, type HomePlans, loadHomePlans } from '../../sync/plans/homePlans.ts'
 import { sendUnsynced } from '../../sync/plans/sendUnsynced.ts'
@@ -63,14 +64,10 @@ export function useHomePlans(): ShownHome {
   })
   const home = data ?? null
   const load = useCallback(() => void mutate(), [mutate])
-  useEffect(() => {
-    const onOnline = (): void => {
-      tried.current.clear()
-      load()
-    }
-    addEventListener('online', onOnline)
-    return () => removeEventListener('online', onOnline)
-  }, [load])
+  useListener(['online'], () => {
+    tried.current.clear()
+    load()
+  })
   useEffect(() => {
     const plans = home === null ? [] : behind(home, me).filter((plan) => !tried.current.has(plan))
     if (plans.length === 0) return undefined

@@ -17,6 +17,7 @@ import { useMe } from '../../ui/useMe.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { TextArea } from '../../ui/Field.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
 
@@ -44,9 +45,8 @@ function TextForm({ journal, name, label, action, isPrimary, send }: FormProps) 
   const { text, id } = kept.value
   const task = useTask()
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault()
+    <Form
+      onSubmit={() => {
         if (text.trim() !== '') task.run(() => send(text, id).then(kept.discard))
       }}
     >
@@ -65,7 +65,7 @@ function TextForm({ journal, name, label, action, isPrimary, send }: FormProps) 
         {action}
       </Button>
       <ErrorNote error={task.error} />
-    </form>
+    </Form>
   )
 }
 

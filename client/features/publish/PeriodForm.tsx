@@ -11,6 +11,7 @@ import { useTask } from '../../ui/useTask.ts'
 import type { FormDraft } from '../../ui/useDraft.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Field } from '../../ui/Field.tsx'
+import { Form } from '../../ui/Form.tsx'
 
 /** The local ISO date `days` after `at`. */
 function dateAfter(at: number, days: number): string {
@@ -37,10 +38,9 @@ export function PeriodForm({ journal, page, days, id, contact }: Props) {
   const earliest = dateAfter(Math.max(now, (page?.closesAt ?? 0) - 1), 0)
   const [lastDay, setLastDay] = useState(page ? earliest : dateAfter(now, days))
   return (
-    <form
+    <Form
       id={id}
-      onSubmit={(event) => {
-        event.preventDefault()
+      onSubmit={() => {
         const end = new Date(`${lastDay}T23:59:59.999`)
         task.run(async () => {
           await journal.submit({
@@ -73,6 +73,6 @@ export function PeriodForm({ journal, page, days, id, contact }: Props) {
       />
       {page && <Button type="submit">{common.save}</Button>}
       <ErrorNote error={task.error} />
-    </form>
+    </Form>
   )
 }

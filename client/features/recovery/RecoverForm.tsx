@@ -1,5 +1,5 @@
 import { createEncoder, toUint8Array, writeAny } from 'lib0/encoding'
-import { type ReactNode, useRef, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import type { UserId } from '#shared/plan/ids.ts'
 import { isCut } from '#shared/record/recovered.ts'
 import type { Account, Me } from '#shared/wire/api.ts'
@@ -20,6 +20,7 @@ import { savedMe, strandedAccounts } from '../../sync/storage/deviceIndex.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { Checkbox } from '../../ui/Field.tsx'
+import { FileButton } from '../../ui/FileButton.tsx'
 import { SelectField } from '../../ui/Select.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { useTask } from '../../ui/useTask.ts'
@@ -109,7 +110,6 @@ export default function RecoverForm({ token, isRequested, onEntered }: RecoverPr
   const [isOpen, setOpen] = useState(false)
   const [files, setFiles] = useState<readonly File[]>([])
   const task = useTask<RecoveryAnswer | null>()
-  const picker = useRef<HTMLInputElement>(null)
   const check = (load: () => readonly File[] | Promise<readonly File[]>): void =>
     task.run(async () => {
       const next = await load()
@@ -168,20 +168,9 @@ export default function RecoverForm({ token, isRequested, onEntered }: RecoverPr
           {words.addOwn(words.owner(account.committee.name, account.user.name))}
         </Button>
       ))}
-      <Button disabled={isRunning} onClick={() => picker.current?.click()}>
+      <FileButton multiple disabled={isRunning} onFiles={(added) => check(() => [...files, ...added])}>
         {words.choose}
-      </Button>
-      <input
-        ref={picker}
-        type="file"
-        multiple
-        hidden
-        onChange={({ target }) => {
-          const added = [...(target.files ?? [])]
-          target.value = ''
-          check(() => [...files, ...added])
-        }}
-      />
+      </FileButton>
       {isRunning && <p role="status">{words.checking}</p>}
       <ErrorNote error={task.error} />
       {result?.status === 'refused' && (

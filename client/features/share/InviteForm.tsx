@@ -17,6 +17,7 @@ import type { RunAndRefetch } from '../../ui/change.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { Button } from '../../ui/Button.tsx'
 import { NumberField } from '../../ui/Field.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { optionsOf, SelectField } from '../../ui/Select.tsx'
 
 const DAYS = [1, 7, 30, 90] as const
@@ -64,13 +65,7 @@ export function InviteForm({ plan, title, change, onError }: InviteFormProps) {
   return (
     <section>
       <h2>{words.inviteTitle}</h2>
-      <form
-        className="stack share-form"
-        onSubmit={(event) => {
-          event.preventDefault()
-          make()
-        }}
-      >
+      <Form className="stack share-form" onSubmit={make}>
         <SelectField
           label={words.shareRole}
           options={optionsOf(OFFERED, (role) => `${common.role[role]} · ${words.may[role]}`)}
@@ -102,7 +97,7 @@ export function InviteForm({ plan, title, change, onError }: InviteFormProps) {
         <Button type="submit" variant={made === null ? 'primary' : 'secondary'}>
           {words.make}
         </Button>
-      </form>
+      </Form>
       {made !== null && (
         <LinkCard
           key={made.link}

@@ -6,6 +6,7 @@ import { limitWords } from '../../i18n/limits.ts'
 import { messagesNow, useMessages } from '../../i18n/messages.ts'
 import { syncWords } from '../../i18n/sync.ts'
 import { DOWNLOAD_EVENT, isInAppBrowser, SAVE_EVENT, saveAsFile } from '../../lib/saveAsFile.ts'
+import { useListener } from '../../lib/useListener.ts'
 import { Slot } from '../../plugins/Slot.tsx'
 import { hasNewRelease } from '../../sw/primePages.ts'
 import { activateNewVersion, newVersion, registrationFailed } from '../../sw/register.ts'
@@ -45,27 +46,21 @@ function cutOff({ target: field, data, isComposing }: InputEvent): string | null
 /** Says what a browser does in silence: it holds back downloads on plain http or in a chat app, and cuts long input. */
 function BrowserHints() {
   const [text, show] = useToast(SHOWN_MS)
-  useEffect(() => {
-    const listening = new AbortController()
-    const options = { signal: listening.signal, capture: true }
-    const onDownload = (): void => {
-      if (!isSecureContext && !isInAppBrowser()) show(messagesNow(deviceWords).keepDownload)
-    }
-    const onSave = (): void =>
-      isInAppBrowser() ? show(messagesNow(deviceWords).downloadInApp) : onDownload()
-    const onClick = ({ target }: MouseEvent): void => {
-      if (target instanceof Element && target.closest('a[download], a[href^="/api/"]')) onDownload()
-    }
-    const onInput = (event: InputEvent): void => {
-      const hint = cutOff(event)
-      if (hint !== null) show(hint)
-    }
-    addEventListener(SAVE_EVENT, onSave, options)
-    addEventListener(DOWNLOAD_EVENT, onDownload, options)
-    addEventListener('click', onClick, options)
-    addEventListener('beforeinput', onInput, options)
-    return () => listening.abort()
-  }, [show])
+  const onDownload = (): void => {
+    if (!isSecureContext && !isInAppBrowser()) show(messagesNow(deviceWords).keepDownload)
+  }
+  const onSave = (): void => (isInAppBrowser() ? show(messagesNow(deviceWords).downloadInApp) : onDownload())
+  const onClick = ({ target }: MouseEvent): void => {
+    if (target instanceof Element && target.closest('a[download], a[href^="/api/"]')) onDownload()
+  }
+  const onInput = (event: InputEvent): void => {
+    const hint = cutOff(event)
+    if (hint !== null) show(hint)
+  }
+  useListener([SAVE_EVENT], onSave)
+  useListener([DOWNLOAD_EVENT], onDownload)
+  useListener(['click'], onClick, { capture: true })
+  useListener(['beforeinput'], onInput, { capture: true })
   return createPortal(<Toast className="toast-top" text={text} />, document.body)
 }
 

@@ -5,6 +5,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { RestoredHint } from '../../ui/RestoredHint.tsx'
 import { type DraftForm, useDraft } from '../../ui/useDraft.ts'
 import type { FormChanges } from '../fieldEditor/draft.ts'
@@ -171,7 +172,7 @@ export function CellEditor({ journal, content, isOpen, onOpen, onClose }: CellEd
   }
 
   return (
-    <form
+    <Form
       ref={form}
       className="compact task-editor"
       data-open={isOpen}
@@ -183,8 +184,7 @@ export function CellEditor({ journal, content, isOpen, onOpen, onClose }: CellEd
         const isInside = currentTarget.contains(relatedTarget ?? document.activeElement)
         if (isOpen && !isInside) void save('away')
       }}
-      onSubmit={(event) => {
-        event.preventDefault()
+      onSubmit={() => {
         void save(isTouch() ? 'stay' : afterSubmit.current, typed, true)
         afterSubmit.current = 'stay'
       }}
@@ -225,6 +225,6 @@ export function CellEditor({ journal, content, isOpen, onOpen, onClose }: CellEd
           )}
         </div>
       )}
-    </form>
+    </Form>
   )
 }

@@ -4,6 +4,7 @@ import { joinWords } from '../../lib/joinWords.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Field } from '../../ui/Field.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { Popover } from '../../ui/Popover.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
 import { tableWords } from './messages.ts'
@@ -22,13 +23,7 @@ type WordsFormProps = {
 export function WordsForm({ label, example, value, onChange, onApply, children }: WordsFormProps) {
   const { apply } = useMessages(tableWords)
   return (
-    <form
-      className="stack gap-2"
-      onSubmit={(event) => {
-        event.preventDefault()
-        onApply(value.trim())
-      }}
-    >
+    <Form className="stack gap-2" onSubmit={() => onApply(value.trim())}>
       <div className="row nowrap task-words">
         <Field
           required
@@ -43,7 +38,7 @@ export function WordsForm({ label, example, value, onChange, onApply, children }
         </Button>
       </div>
       {children}
-    </form>
+    </Form>
   )
 }
 
@@ -69,7 +64,7 @@ export function OwnerPopover(props: OwnerPopoverProps) {
       sticky
       anchor={anchor}
       align="start"
-      className="compact task-popup"
+      className="compact form-popup"
       aria-label={label}
       onClose={onClose}
     >

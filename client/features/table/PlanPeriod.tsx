@@ -9,7 +9,7 @@ import { currentLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Popover } from '../../ui/Popover.tsx'
+import { PopoverForm } from '../../ui/PopoverForm.tsx'
 import { optionsOf, SelectField } from '../../ui/Select.tsx'
 import type { GridContext } from './gridContext.ts'
 import { periodWords } from './periodMessages.ts'
@@ -25,55 +25,42 @@ function PeriodForm({ editor, anchor, initial, onClose }: FormProps): ReactNode 
   const common = useMessages(commonWords)
   const reading = useMessages(readingWords)
   const [range, setRange] = useState(initial)
-  const isBackwards = range.to < range.from
   return (
-    <Popover
-      className="task-popup"
-      anchor={anchor}
+    <PopoverForm
+      {...{ anchor, onClose }}
       aria-label={words.period}
       finalFocus={() => anchor}
-      onClose={onClose}
+      hint={words.hint}
+      problem={range.to < range.from ? words.backwards : undefined}
+      action={common.save}
+      onSubmit={() => {
+        setPeriod(editor, isoMonth(range.from), isoMonth(range.to))
+        onClose()
+      }}
     >
-      <form
-        className="stack gap-2 compact"
-        onSubmit={(event) => {
-          event.preventDefault()
-          setPeriod(editor, isoMonth(range.from), isoMonth(range.to))
-          onClose()
-        }}
-      >
-        {(['from', 'to'] as const).map((end) => {
-          const [year, month] = [yearOf(range[end]), monthOf(range[end])]
-          return (
-            <div key={end} className="task-period-end">
-              <SelectField
-                label={words[`${end}Year`]}
-                options={optionsOf(
-                  YEARS.map((step) => year + step),
-                  String,
-                )}
-                value={year}
-                onChange={(next) => setRange({ ...range, [end]: monthIndex(next, month) })}
-              />
-              <SelectField
-                label={words[`${end}Month`]}
-                options={optionsOf(MONTHS, reading.month)}
-                value={month}
-                onChange={(next) => setRange({ ...range, [end]: monthIndex(year, next) })}
-              />
-            </div>
-          )
-        })}
-        <div className="row between nowrap">
-          <small role="status" className={isBackwards ? 'text-bad' : 'soft'}>
-            {isBackwards ? words.backwards : words.hint}
-          </small>
-          <Button small type="submit" variant="primary" disabled={isBackwards}>
-            {common.save}
-          </Button>
-        </div>
-      </form>
-    </Popover>
+      {(['from', 'to'] as const).map((end) => {
+        const [year, month] = [yearOf(range[end]), monthOf(range[end])]
+        return (
+          <div key={end} className="task-period-end">
+            <SelectField
+              label={words[`${end}Year`]}
+              options={optionsOf(
+                YEARS.map((step) => year + step),
+                String,
+              )}
+              value={year}
+              onChange={(next) => setRange({ ...range, [end]: monthIndex(next, month) })}
+            />
+            <SelectField
+              label={words[`${end}Month`]}
+              options={optionsOf(MONTHS, reading.month)}
+              value={month}
+              onChange={(next) => setRange({ ...range, [end]: monthIndex(year, next) })}
+            />
+          </div>
+        )
+      })}
+    </PopoverForm>
   )
 }
 

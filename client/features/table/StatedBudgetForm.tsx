@@ -6,8 +6,8 @@ import { planStoreOf } from '../../editor/readings/planStore.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
-import { Button } from '../../ui/Button.tsx'
-import { Popover } from '../../ui/Popover.tsx'
+import { Field } from '../../ui/Field.tsx'
+import { PopoverForm } from '../../ui/PopoverForm.tsx'
 import { RestoredHint } from '../../ui/RestoredHint.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
 import type { SaveObstacle } from '../fieldEditor/saveFields.ts'
@@ -60,44 +60,30 @@ export function StatedBudgetForm({
     close()
   }
   return (
-    <Popover
-      className="task-popup"
+    <PopoverForm
       anchor={anchor}
       aria-label={say.setStated}
       finalFocus={() => anchor}
+      hint={say.statedHint}
+      action={common.save}
+      onSubmit={save}
       onClose={(reason) => (reason === 'escape-key' ? close() : onClose())}
     >
-      <form
-        className="stack gap-2 compact"
-        onSubmit={(event) => {
-          event.preventDefault()
-          save()
+      <RestoredHint isRestored={draft.isRestored} />
+      <Field
+        label={say.setStated}
+        aria-describedby={id}
+        placeholder={moneyWords[lang].examples.budget}
+        autoComplete="off"
+        enterKeyHint="done"
+        value={draft.value}
+        onFocus={({ currentTarget }) => currentTarget.select()}
+        onChange={(words) => {
+          draft.set(words)
+          if (obstacle?.reason !== 'conflict') setObstacle(null)
         }}
-      >
-        <RestoredHint isRestored={draft.isRestored} />
-        <label className="field">
-          {say.setStated}
-          <input
-            aria-describedby={id}
-            placeholder={moneyWords[lang].examples.budget}
-            autoComplete="off"
-            enterKeyHint="done"
-            value={draft.value}
-            onFocus={({ currentTarget }) => currentTarget.select()}
-            onChange={({ target }) => {
-              draft.set(target.value)
-              if (obstacle?.reason !== 'conflict') setObstacle(null)
-            }}
-          />
-        </label>
-        <SumReading words={draft.value} {...{ id, unit, obstacle }} />
-        <div className="row between nowrap">
-          <small className="soft">{say.statedHint}</small>
-          <Button small type="submit" variant="primary">
-            {common.save}
-          </Button>
-        </div>
-      </form>
-    </Popover>
+      />
+      <SumReading words={draft.value} {...{ id, unit, obstacle }} />
+    </PopoverForm>
   )
 }

@@ -8,6 +8,7 @@ import { previewEdits } from '#shared/writing/write.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 import { messagesNow } from '../../i18n/messages.ts'
+import { Field } from '../../ui/Field.tsx'
 import { changedSpans, MarkedSentences } from '../fieldEditor/MarkedSentences.tsx'
 import { fieldFormWords } from '../fieldEditor/messages.ts'
 import { type SaveObstacle, saveOperation } from '../fieldEditor/saveFields.ts'
@@ -68,17 +69,15 @@ export function costCell({ editor, text, row, block, column, label, latest }: Co
     return (
       <>
         {row === undefined && (
-          <label className="field">
-            {columns.budget}
-            <input
-              aria-describedby={id}
-              placeholder={examples.budget}
-              autoComplete="off"
-              enterKeyHint="done"
-              value={budget}
-              onChange={({ target }) => type({ beside: { budget: target.value } })}
-            />
-          </label>
+          <Field
+            label={columns.budget}
+            aria-describedby={id}
+            placeholder={examples.budget}
+            autoComplete="off"
+            enterKeyHint="done"
+            value={budget}
+            onChange={(sum) => type({ beside: { budget: sum } })}
+          />
         )}
         <SumReading
           words={column === 'budget' ? words : budget}

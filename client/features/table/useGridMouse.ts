@@ -1,4 +1,5 @@
-import { type MouseEvent, useEffect, useEffectEvent, useRef, useState } from 'react'
+import { type MouseEvent, useEffect, useRef, useState } from 'react'
+import { useListener } from '../../lib/useListener.ts'
 import { type Cursor, cursorAt, elementAt, focusCell, isDataCell, isSameCell, isTouch } from './cursor.ts'
 import type { GridContext, GridHandlers } from './gridContext.ts'
 import type { Activate } from './useRowActions.tsx'
@@ -20,7 +21,7 @@ export function useGridMouse(
 ): GridHandlers {
   const press = useRef<Press | null>(null)
   // The first click may have moved the rows or the page, so a second one means the same cell wherever it lands.
-  const onWindowMouse = useEffectEvent((event: globalThis.MouseEvent): void => {
+  const onWindowMouse = (event: globalThis.MouseEvent): void => {
     const { type, detail, shiftKey } = event
     const last = press.current
     if (last === null) return
@@ -35,15 +36,8 @@ export function useGridMouse(
     press.current = null
     const cell = elementAt(selection.grid.current, last.at)
     if (cell) activate(last.at, cell)
-  })
-  useEffect(() => {
-    const names = ['mousedown', 'mouseup', 'click'] as const
-    const listener = (event: globalThis.MouseEvent): void => onWindowMouse(event)
-    for (const name of names) addEventListener(name, listener, true)
-    return () => {
-      for (const name of names) removeEventListener(name, listener, true)
-    }
-  }, [])
+  }
+  useListener(['mousedown', 'mouseup', 'click'], onWindowMouse, { capture: true })
   return {
     onMouseDown: (event) => {
       const { target, shiftKey, button } = event

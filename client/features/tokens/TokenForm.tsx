@@ -1,4 +1,4 @@
-import { type SyntheticEvent, useEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { checkDeadline } from '#shared/record/consultation.ts'
 import { mayComment, maySeeHistory } from '#shared/record/permissions.ts'
 import { MAX_TOKEN_NAME_LENGTH } from '#shared/record/programs.ts'
@@ -12,6 +12,7 @@ import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { Field, RadioRow } from '../../ui/Field.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { useNow } from '../../ui/useNow.ts'
 import { useTask } from '../../ui/useTask.ts'
 import { tokenWords } from './messages.ts'
@@ -35,14 +36,13 @@ export function TokenForm({ session, onMade }: { session: PlanSession; onMade: (
   const [name, setName] = useState('')
   const [role, setRole] = useState<TokenRole>(suggesting[0] ?? 'reader')
   const task = useTask()
-  const submit = (event: SyntheticEvent): void => {
-    event.preventDefault()
+  const submit = (): void => {
     task.run(async () =>
       onMade(await call(tokenApi.create, { params: { plan: session.plan }, body: { name, role } })),
     )
   }
   return (
-    <form className="stack" onSubmit={submit} onChange={task.clearError}>
+    <Form className="stack" onSubmit={submit} onChange={task.clearError}>
       <div className="stack gap-1">
         <Field
           label={words.name}
@@ -76,7 +76,7 @@ export function TokenForm({ session, onMade }: { session: PlanSession; onMade: (
           {words.make}
         </Button>
       </div>
-    </form>
+    </Form>
   )
 }
 

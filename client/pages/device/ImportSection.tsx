@@ -1,4 +1,4 @@
-import { type ReactNode, useRef, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import type { Me } from '#shared/wire/api.ts'
 import { RECOVERY_WORDS } from '#shared/wire/recoveryWords.ts'
 import { commonWords } from '../../i18n/common.ts'
@@ -14,10 +14,10 @@ import type { SavedPlan } from '../../sync/holdings/savedPlan.ts'
 import { unsentWords } from '../../sync/holdings/unsentWords.ts'
 import { hasWork, NO_WORK, type UnsentCounts } from '../../sync/holdings/work.ts'
 import { countDecisions, importWork } from '../../sync/plans/importWork.ts'
-import { Button } from '../../ui/Button.tsx'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import { describeWork } from '../../ui/describeWork.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { FileButton } from '../../ui/FileButton.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { unsentWorkWords } from './messages.ts'
@@ -65,7 +65,6 @@ export function ImportSection({ me, hasArrived, onImported }: ImportSectionProps
   const words = useMessages(unsentWorkWords)
   const { untitled } = useMessages(commonWords)
   const { problems } = RECOVERY_WORDS[useLanguage()]
-  const input = useRef<HTMLInputElement>(null)
   const [chosen, setChosen] = useState<Chosen | null>(() => {
     const file = passedFile()
     return file && { file, at: 0 }
@@ -96,23 +95,15 @@ export function ImportSection({ me, hasArrived, onImported }: ImportSectionProps
       <h2>{hasArrived ? words.arrivedTitle : words.movedTitle}</h2>
       <p>{hasArrived ? words.arrivedIntro : words.movedIntro}</p>
       <div>
-        <Button
+        <FileButton
           variant={hasArrived && imported === null ? 'primary' : 'secondary'}
-          onClick={() => input.current?.click()}
+          onFiles={([file]) => {
+            setImported(null)
+            choose(file)
+          }}
         >
           {words.importFile}
-        </Button>
-        <input
-          ref={input}
-          type="file"
-          hidden
-          onChange={({ target }) => {
-            setImported(null)
-            choose(target.files?.[0])
-            // Lets the same file be chosen again.
-            target.value = ''
-          }}
-        />
+        </FileButton>
       </div>
       {chosen && read === undefined && error === undefined && <p className="soft">{words.reading}</p>}
       <ErrorNote error={error} />

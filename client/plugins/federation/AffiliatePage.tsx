@@ -15,6 +15,7 @@ import { HomeButton } from '../../ui/HomeButton.tsx'
 import { navigate } from '../../lib/router.ts'
 import { useServerData } from '../../ui/useServerData.ts'
 import { Button } from '../../ui/Button.tsx'
+import { Form } from '../../ui/Form.tsx'
 
 const JoinError = ({ error }: { error: unknown }) => {
   const words = useMessages(affiliationWords)
@@ -63,7 +64,7 @@ function NewCommittee({ token, onEntered }: EntryProps) {
     onEntered(await call(affiliationApi.found, { body: { token, committee, chair } })),
   )
   return (
-    <form onSubmit={submit}>
+    <Form onSubmit={submit}>
       <NameField
         label={entry.committee}
         hint={entry.committeeHint}
@@ -76,7 +77,7 @@ function NewCommittee({ token, onEntered }: EntryProps) {
         {words.create}
       </Button>
       <p className="soft">{words.existing}</p>
-    </form>
+    </Form>
   )
 }
 

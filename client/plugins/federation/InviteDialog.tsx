@@ -15,6 +15,7 @@ import { useMe } from '../../ui/useMe.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { Field } from '../../ui/Field.tsx'
+import { Form } from '../../ui/Form.tsx'
 
 export function InviteDialog({ onClose }: { onClose: () => void }) {
   const me = useMe()
@@ -28,12 +29,11 @@ export function InviteDialog({ onClose }: { onClose: () => void }) {
   return (
     <Dialog help="federation" title={words.invite} description={words.inviteIntro} onClose={onClose}>
       <LocalOnlyNote>{people.notShareable}</LocalOnlyNote>
-      <form
+      <Form
         className="filters"
-        onSubmit={(event) => {
-          event.preventDefault()
+        onSubmit={() =>
           change(call(affiliationApi.invite, { body: { maxUses: Number(maxUses) } })).then(setMade, onError)
-        }}
+        }
       >
         <Field
           label={words.maxUses}
@@ -47,7 +47,7 @@ export function InviteDialog({ onClose }: { onClose: () => void }) {
         <Button type="submit" variant="primary">
           {people.make}
         </Button>
-      </form>
+      </Form>
       <ErrorNote error={error} />
       {made !== null && (
         <LinkCard

@@ -9,6 +9,7 @@ import { joinWords } from '../../lib/joinWords.ts'
 import { accountDrafts } from '../../sync/record/accountDrafts.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { Form } from '../../ui/Form.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { useTask } from '../../ui/useTask.ts'
@@ -111,10 +112,9 @@ export function ScoreForm({ submission, committee, sheet, onSaved }: Props) {
     </>
   )
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault()
-        const invalid = event.currentTarget.querySelector<HTMLElement>('[aria-invalid="true"]')
+    <Form
+      onSubmit={(form) => {
+        const invalid = form.querySelector<HTMLElement>('[aria-invalid="true"]')
         if (invalid) invalid.focus()
         else task.run(save)
       }}
@@ -138,6 +138,6 @@ export function ScoreForm({ submission, committee, sheet, onSaved }: Props) {
           {words.saveScores}
         </Button>
       </div>
-    </form>
+    </Form>
   )
 }

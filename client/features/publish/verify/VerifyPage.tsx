@@ -8,6 +8,7 @@ import { isPageReady } from '../../../lib/prefetch.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { EntryLayout } from '../../../ui/EntryLayout.tsx'
 import { Field } from '../../../ui/Field.tsx'
+import { Form } from '../../../ui/Form.tsx'
 import { verifyWords } from './messages.ts'
 import { type VerifyState, VerifyResult } from './VerifyResult.tsx'
 import './verify.css'
@@ -30,13 +31,12 @@ export default function VerifyPage() {
   useEffect(() => isPageReady.set(true), [])
   return (
     <EntryLayout help="verifying" title={words.title}>
-      <form
+      <Form
         className="verify stack"
         onChange={() => setResult(null)}
-        onSubmit={(event) => {
-          event.preventDefault()
+        onSubmit={(form) => {
           setResult('working')
-          check(new FormData(event.currentTarget)).then(setResult, () => setResult('unreadable'))
+          check(new FormData(form)).then(setResult, () => setResult('unreadable'))
         }}
       >
         <p className="soft">{words.intro}</p>
@@ -68,7 +68,7 @@ export default function VerifyPage() {
         <div role="status" className="stack">
           {result && <VerifyResult result={result} />}
         </div>
-      </form>
+      </Form>
     </EntryLayout>
   )
 }

@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { Me } from '#shared/wire/api.ts'
 import { commonWords } from '../../../i18n/common.ts'
 import { useMessages } from '../../../i18n/messages.ts'
+import { useListener } from '../../../lib/useListener.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { ErrorNote } from '../../../ui/ErrorNote.tsx'
 import { useServerData } from '../../../ui/useServerData.ts'
@@ -22,12 +23,7 @@ async function load(me: Me | null) {
 /** Whether the person has begun something here, such as a comment, which leaving the page would lose. */
 function useIsTouched(): { readonly current: boolean } {
   const isTouched = useRef(false)
-  useEffect(() => {
-    const stop = new AbortController()
-    for (const type of ['pointerdown', 'keydown', 'input'])
-      addEventListener(type, () => void (isTouched.current = true), { capture: true, signal: stop.signal })
-    return () => stop.abort()
-  }, [])
+  useListener(['pointerdown', 'keydown', 'input'], () => (isTouched.current = true), { capture: true })
   return isTouched
 }
 

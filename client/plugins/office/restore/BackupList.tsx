@@ -4,6 +4,7 @@ import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { ErrorNote } from '../../../ui/ErrorNote.tsx'
 import { Field } from '../../../ui/Field.tsx'
+import { Form } from '../../../ui/Form.tsx'
 import { useServerData } from '../../../ui/useServerData.ts'
 import { restoreWords } from './messages.ts'
 import { backupTime, RestoreDialog } from './RestoreDialog.tsx'
@@ -100,15 +101,10 @@ export function BackupList({
       ) : (
         <details>
           <summary>{words.elsewhere}</summary>
-          <form
-            onSubmit={(event) => {
-              event.preventDefault()
-              setSearch({ folder: typed, count: search.count + 1 })
-            }}
-          >
+          <Form onSubmit={() => setSearch({ folder: typed, count: search.count + 1 })}>
             <Field label={words.path} required maxLength={1_000} value={typed} onChange={setTyped} />
             <Button type="submit">{words.look}</Button>
-          </form>
+          </Form>
         </details>
       )}
       {chosen !== null && (

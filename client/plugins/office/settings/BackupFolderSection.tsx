@@ -4,6 +4,7 @@ import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { BackupSentence } from '../../../features/status/BackupSentence.tsx'
+import { Form } from '../../../ui/Form.tsx'
 import { settingsWords } from './messages.ts'
 import { SettingSection } from './SettingSection.tsx'
 import { type SectionProps, useSettingsChange } from './useSettingsChange.tsx'
@@ -39,13 +40,7 @@ export function BackupFolderSection({ status, reload }: SectionProps): ReactNode
           </Button>
         </p>
       ) : (
-        <form
-          className="stack gap-2"
-          onSubmit={(event) => {
-            event.preventDefault()
-            change.run({ folder }, () => setFolder(null))
-          }}
-        >
+        <Form className="stack gap-2" onSubmit={() => change.run({ folder }, () => setFolder(null))}>
           <Field
             label={words.folder}
             required
@@ -63,7 +58,7 @@ export function BackupFolderSection({ status, reload }: SectionProps): ReactNode
               {common.cancel}
             </Button>
           </div>
-        </form>
+        </Form>
       )}
       {change.result?.isShared === true && <p className="note tone-info">{words.shared}</p>}
       {backup.isOnDataDisk && <p className="hint">{words.sameDisk}</p>}

@@ -1,7 +1,8 @@
-import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import { createPortal, flushSync } from 'react-dom'
 import type { YearLayout } from '#shared/plugins/year/view/layout.ts'
 import { useMessages } from '../../../i18n/messages.ts'
+import { useListener } from '../../../lib/useListener.ts'
 import { yearWords } from './messages.ts'
 import type { Display } from './EntryList.tsx'
 import { YearGrid } from './YearGrid.tsx'
@@ -36,7 +37,7 @@ export function PrintSheet({ title, subtitle, layout, display }: Props) {
       ),
     )
 
-  const fitToPage = useEffectEvent(() => {
+  useListener(['beforeprint'], () => {
     const sheet = sheetRef.current
     if (sheet === null) return
     // The margin allows for lines that break differently on paper.
@@ -54,12 +55,6 @@ export function PrintSheet({ title, subtitle, layout, display }: Props) {
     // A plan of several years can have too many rows even so.
     fitsAt(minScale / fill())
   })
-
-  useEffect(() => {
-    const listener = (): void => fitToPage()
-    addEventListener('beforeprint', listener)
-    return () => removeEventListener('beforeprint', listener)
-  }, [])
 
   return createPortal(
     <div ref={sheetRef} className="year-sheet">

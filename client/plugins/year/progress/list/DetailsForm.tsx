@@ -7,6 +7,7 @@ import { useMessages } from '../../../../i18n/messages.ts'
 import { exactFigure } from '../../../../i18n/readings.ts'
 import { today } from '../../../../lib/dates.ts'
 import { Button } from '../../../../ui/Button.tsx'
+import { Form } from '../../../../ui/Form.tsx'
 import { useMe } from '../../../../ui/useMe.ts'
 import { NoteLine, ResultFields } from '../report/DetailFields.tsx'
 import type { ReportChanges, ReportDraft } from '../report/draft.ts'
@@ -60,16 +61,13 @@ export function DetailsForm({ progress, row, draft, onChange, onEnd }: Props) {
     onEnd(how)
   }
   return (
-    <form
+    <Form
       ref={focusFirstField}
       className="compact tracked-details"
       data-goal={goal !== null}
       data-budget={hasBudget(row)}
       aria-label={title}
-      onSubmit={(event) => {
-        event.preventDefault()
-        end(event.currentTarget, 'save')
-      }}
+      onSubmit={(form) => end(form, 'save')}
     >
       {goal ? (
         <>
@@ -95,6 +93,6 @@ export function DetailsForm({ progress, row, draft, onChange, onEnd }: Props) {
           {canTick(row, today()) ? list.markDone : save}
         </Button>
       </div>
-    </form>
+    </Form>
   )
 }

@@ -1,4 +1,4 @@
-import { type MouseEvent, useRef, useState } from 'react'
+import { type MouseEvent, useState } from 'react'
 import {
   Attachment,
   downloadName,
@@ -18,6 +18,7 @@ import { useMessages } from '../../../../i18n/messages.ts'
 import type { PlanFiles } from '../../../../sync/files/planFiles.ts'
 import { useMe } from '../../../../ui/useMe.ts'
 import { erasureWords } from '../../../../features/erasure/messages.ts'
+import { FileButton } from '../../../../ui/FileButton.tsx'
 import { useWords } from '../useWords.ts'
 
 /** `upload` is the content of a file that is not stored yet. */
@@ -34,7 +35,6 @@ type FieldProps = {
 export function AttachmentField({ files, isBusy, onBusy, onChange }: FieldProps) {
   const { words } = useWords()
   const { notAdded, problems } = useMessages(fileWords)
-  const input = useRef<HTMLInputElement>(null)
   const [errors, setErrors] = useState<string[]>([])
   const add = async (picked: File[]): Promise<void> => {
     onBusy(true)
@@ -57,23 +57,19 @@ export function AttachmentField({ files, isBusy, onBusy, onChange }: FieldProps)
   }
   return (
     <fieldset aria-busy={isBusy}>
-      <input
-        ref={input}
-        type="file"
-        hidden
-        multiple
-        accept={ATTACHMENT_ACCEPT}
-        onChange={({ target }) => {
-          void add([...(target.files ?? [])])
-          target.value = ''
-        }}
-      />
       {errors.map((error) => (
         <p key={error} className="error-note" role="alert">
           {error}
         </p>
       ))}
-      <Button onClick={() => isBusy || input.current?.click()}>{words.attach}</Button>
+      <FileButton
+        multiple
+        accept={ATTACHMENT_ACCEPT}
+        aria-disabled={isBusy}
+        onFiles={(picked) => void add(picked)}
+      >
+        {words.attach}
+      </FileButton>
       {files.map((file) => (
         <p key={file.hash} className="row">
           {file.name}
