@@ -1,4 +1,3 @@
-import { useEffect, useState } from 'react'
 import { type KeptBudgets, mayKeepBudgets } from '#shared/reading/budget/kept.ts'
 import { currentRound } from '#shared/record/adoption/rounds.ts'
 import type { Me } from '#shared/wire/api.ts'
@@ -6,6 +5,7 @@ import { NetworkError } from '../../api/errors.ts'
 import { PLUGINS } from '../../plugins/index.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { useServerData } from '../../ui/useServerData.ts'
 import { loadFrozenSource } from './frozenCopy.ts'
 
 const load = PLUGINS.find(({ keptBudgets }) => keptBudgets)?.keptBudgets
@@ -31,14 +31,5 @@ export async function loadKeptBudgets(me: Me, session: PlanSession): Promise<Kep
 /** The same for the screen, which shows today's reading until they have loaded. */
 export function useKeptBudgets(session: PlanSession): KeptBudgets | null {
   const me = useMe()
-  const [kept, setKept] = useState<KeptBudgets | null>(null)
-  useEffect(() => {
-    let isCurrent = true
-    loadKeptBudgets(me, session).then(
-      (loaded) => isCurrent && setKept(loaded),
-      (cause: unknown) => console.warn('kept budgets:', cause),
-    )
-    return () => void (isCurrent = false)
-  }, [me, session])
-  return kept
+  return useServerData(`kept budgets ${session.plan}`, () => loadKeptBudgets(me, session)).data ?? null
 }

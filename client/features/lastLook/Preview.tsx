@@ -1,7 +1,6 @@
 import { useMemo } from 'react'
 import type { AdoptingMeeting } from '#shared/documents/export/adoption.ts'
 import { printEdition } from '#shared/documents/export/edition.ts'
-import { documentHtml } from '#shared/documents/export/html.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { browserEnglish } from '../../i18n/language.ts'
@@ -10,7 +9,7 @@ import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
-import { useImageSources } from '../../ui/files/useImageSources.ts'
+import { DocumentView } from '../../ui/files/DocumentView.tsx'
 import { useTask } from '../../ui/useTask.ts'
 import { planWordFile } from '../export/planFile.ts'
 import { lastLookWords } from './messages.ts'
@@ -21,11 +20,10 @@ type Props = AdoptingMeeting & { session: PlanSession; document: RenderedDocumen
 export function Preview({ session, document, meeting, date, onClose }: Props) {
   const words = useMessages(lastLookWords)
   const task = useTask()
-  const html = useMemo(() => {
-    const edition = printEdition(document, { kind: 'preview', meeting: { meeting, date } }, browserEnglish())
-    // The export's writer escapes all text.
-    return { __html: documentHtml(edition.document) }
-  }, [document, meeting, date])
+  const edition = useMemo(
+    () => printEdition(document, { kind: 'preview', meeting: { meeting, date } }, browserEnglish()),
+    [document, meeting, date],
+  )
   const download = async (): Promise<void> => {
     const { name, bytes, mediaType } = await planWordFile(session, { meeting, date })
     saveAsFile(name, bytes, mediaType)
@@ -42,14 +40,7 @@ export function Preview({ session, document, meeting, date, onClose }: Props) {
       }
       onClose={onClose}
     >
-      <article
-        ref={useImageSources(html.__html)}
-        className="frozen-text last-look-preview"
-        tabIndex={0}
-        aria-label={words.preview}
-        lang={document.lang}
-        dangerouslySetInnerHTML={html}
-      />
+      <DocumentView document={edition.document} label={words.preview} className="last-look-preview" />
       <ErrorNote error={task.error} />
     </Dialog>
   )

@@ -15,7 +15,7 @@ import { exportHolding, unsentWork } from '../../sync/holdings/holdings.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
-import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { ErrorNote, ErrorText } from '../../ui/ErrorNote.tsx'
 import { FromHomeLink } from '../../ui/FromHomeLink.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
@@ -89,9 +89,7 @@ function MemberSteps({ me }: { me: Me }): ReactNode {
         {words.signIn(me.user.name)}
       </Button>
       {leaving.error instanceof NetworkError ? (
-        <p className="error-note" role="alert">
-          {words.oldServerOff}
-        </p>
+        <ErrorText>{words.oldServerOff}</ErrorText>
       ) : (
         <ErrorNote error={leaving.error} />
       )}

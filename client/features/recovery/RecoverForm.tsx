@@ -18,7 +18,7 @@ import { navigate } from '../../lib/router.ts'
 import { signedInAccounts } from '../../sync/account/accounts.ts'
 import { savedMe, strandedAccounts } from '../../sync/storage/deviceIndex.ts'
 import { Button } from '../../ui/Button.tsx'
-import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { ErrorNote, ErrorText } from '../../ui/ErrorNote.tsx'
 import { Checkbox } from '../../ui/Field.tsx'
 import { FileButton } from '../../ui/FileButton.tsx'
 import { SelectField } from '../../ui/Select.tsx'
@@ -173,11 +173,7 @@ export default function RecoverForm({ token, isRequested, onEntered }: RecoverPr
       </FileButton>
       {isRunning && <p role="status">{words.checking}</p>}
       <ErrorNote error={task.error} />
-      {result?.status === 'refused' && (
-        <p className="error-note" role="alert">
-          {shared.problems[result.problem](result.file)}
-        </p>
-      )}
+      {result?.status === 'refused' && <ErrorText>{shared.problems[result.problem](result.file)}</ErrorText>}
       {result?.status === 'checked' && <Confirm report={result.report} onRecover={recover} />}
     </section>
   )

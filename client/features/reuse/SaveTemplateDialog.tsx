@@ -7,6 +7,7 @@ import { useMe } from '../../ui/useMe.ts'
 import { FormDialog } from '../../ui/Dialog.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { isOnline } from '../../lib/online.ts'
+import { ErrorText } from '../../ui/ErrorNote.tsx'
 import { templateWords } from './messages.ts'
 import type { ReuseProps } from './props.ts'
 import { savePlanAsTemplate } from './templates/savedTemplates.ts'
@@ -36,11 +37,7 @@ export default function SaveTemplateDialog({
     <FormDialog title={words.save} onClose={onClose} {...(!isSaved && { action })}>
       <p role="status">{isSaved ? words.saved(name.trim()) : words.intro}</p>
       {!isSaved && <Field label={words.name} value={name} maxLength={MAX_NAME_LENGTH} onChange={setName} />}
-      {!isSaved && name === takenName && (
-        <p className="error-note" role="alert">
-          {words.nameTaken}
-        </p>
-      )}
+      {!isSaved && name === takenName && <ErrorText>{words.nameTaken}</ErrorText>}
     </FormDialog>
   )
 }

@@ -1,5 +1,6 @@
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
+import { ErrorText } from '../../ui/ErrorNote.tsx'
 import { storageWords } from './messages/storage.ts'
 
 /** Stands in for a text whose copy on this device cannot be read. */
@@ -7,9 +8,7 @@ export default function UnreadableNote({ onWorkWithout }: { onWorkWithout: (() =
   const words = useMessages(storageWords)
   return (
     <>
-      <p className="error-note" role="alert">
-        {words.unreadable}
-      </p>
+      <ErrorText>{words.unreadable}</ErrorText>
       <p className="soft">{words.workWithoutHint}</p>
       <p>
         <Button onClick={onWorkWithout}>{words.workWithout}</Button>

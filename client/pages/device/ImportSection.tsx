@@ -16,7 +16,7 @@ import { hasWork, NO_WORK, type UnsentCounts } from '../../sync/holdings/work.ts
 import { countDecisions, importWork } from '../../sync/plans/importWork.ts'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import { describeWork } from '../../ui/describeWork.ts'
-import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { ErrorNote, ErrorText } from '../../ui/ErrorNote.tsx'
 import { FileButton } from '../../ui/FileButton.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
@@ -108,9 +108,7 @@ export function ImportSection({ me, hasArrived, onImported }: ImportSectionProps
       {chosen && read === undefined && error === undefined && <p className="soft">{words.reading}</p>}
       <ErrorNote error={error} />
       {chosen && read && !isOwn && (
-        <p className="error-note" role="alert">
-          {typeof read === 'string' ? problems[read](chosen.file.name) : whose(read)}
-        </p>
+        <ErrorText>{typeof read === 'string' ? problems[read](chosen.file.name) : whose(read)}</ErrorText>
       )}
       {file && isOwn && (
         <ConfirmDialog

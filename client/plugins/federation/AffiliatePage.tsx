@@ -10,7 +10,7 @@ import { entryWords } from '../../features/entry/messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { type EntryProps, LinkPending, NameField, useSending } from '../../features/entry/entryForm.tsx'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
-import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { ErrorNote, ErrorText } from '../../ui/ErrorNote.tsx'
 import { HomeButton } from '../../ui/HomeButton.tsx'
 import { navigate } from '../../lib/router.ts'
 import { useServerData } from '../../ui/useServerData.ts'
@@ -21,11 +21,7 @@ const JoinError = ({ error }: { error: unknown }) => {
   const words = useMessages(affiliationWords)
   const code = error instanceof ResponseError ? error.code : null
   if (code !== 'name-taken' && code !== 'link-invalid') return <ErrorNote error={error} />
-  return (
-    <p className="error-note" role="alert">
-      {code === 'name-taken' ? words.nameTaken : words.badLink}
-    </p>
-  )
+  return <ErrorText>{code === 'name-taken' ? words.nameTaken : words.badLink}</ErrorText>
 }
 
 type ExistingProps = EntryProps & { account: AffiliationPeek['accounts'][number]; federation: string }

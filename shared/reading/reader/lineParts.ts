@@ -47,7 +47,7 @@ export function sumParts(
 }
 
 function stemOf(title: string, { words = {} }: Reading): Pick<SeenPart, 'stem'> {
-  const stem = Object.values(words).reduce<string>((rest, value = '') => rest.replace(value, ''), title)
+  const stem = Object.values(words).reduce((rest, value) => rest.replace(value, ''), title)
   return stem === title || stem === '' ? {} : { stem: shortHashOf(withoutYears(stem)) }
 }
 

@@ -20,6 +20,7 @@ import { MeetingDateField } from '../details/fields.tsx'
 import { NoteField, TallyFields } from '../TallyFields.tsx'
 import { useMe } from '../../../ui/useMe.ts'
 import { FormDialog } from '../../../ui/Dialog.tsx'
+import { ErrorText } from '../../../ui/ErrorNote.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { useDraft } from '../../../ui/useDraft.ts'
 
@@ -163,11 +164,7 @@ export function ConfirmTallyDialog(props: RoundDialogProps) {
     >
       <p>{words.confirmHint}</p>
       <Forecast rule={round.rule} result={result} />
-      {isStale && (
-        <p className="error-note" role="alert">
-          {words.tallyChanged}
-        </p>
-      )}
+      {isStale && <ErrorText>{words.tallyChanged}</ErrorText>}
     </FormDialog>
   )
 }

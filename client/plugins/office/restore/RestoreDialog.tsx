@@ -13,7 +13,7 @@ import { useMessages } from '../../../i18n/messages.ts'
 import { localDateTime } from '../../../lib/dates.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
-import { ErrorNote } from '../../../ui/ErrorNote.tsx'
+import { ErrorNote, ErrorText } from '../../../ui/ErrorNote.tsx'
 import { Checkbox } from '../../../ui/Field.tsx'
 import { useServerData } from '../../../ui/useServerData.ts'
 import { useTask } from '../../../ui/useTask.ts'
@@ -155,11 +155,7 @@ export function RestoreDialog({
         {task.isRunning && words.restoring}
         {check === undefined && error === undefined && words.checking}
       </p>
-      {failure && (
-        <p className="error-note" role="alert">
-          {words.failure[failure]}
-        </p>
-      )}
+      {failure && <ErrorText>{words.failure[failure]}</ErrorText>}
       <ErrorNote error={error ?? task.error} />
     </Dialog>
   )

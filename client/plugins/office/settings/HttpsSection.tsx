@@ -2,6 +2,7 @@ import { type ReactNode, useState } from 'react'
 import { useMessages } from '../../../i18n/messages.ts'
 import { ConfirmDialog } from '../../../ui/ConfirmDialog.tsx'
 import { CopyButton } from '../../../ui/CopyButton.tsx'
+import { ErrorText } from '../../../ui/ErrorNote.tsx'
 import { QrCode } from '../../../ui/QrCode.tsx'
 import { CertificateFingerprint } from '../https/CertificateFingerprint.tsx'
 import { httpsWords } from './httpsWords.ts'
@@ -24,9 +25,7 @@ export function HttpsSection({ status, reload }: SectionProps): ReactNode {
     >
       {change.note}
       {failure !== null && (
-        <p className="error-note" role="alert">
-          {failure === 'port-busy' ? words.portBusy(port) : words.notSaved}
-        </p>
+        <ErrorText>{failure === 'port-busy' ? words.portBusy(port) : words.notSaved}</ErrorText>
       )}
       {offer?.previousHost && <p className="warning-note">{words.replaced(offer.previousHost)}</p>}
       {offer !== null && (

@@ -6,7 +6,7 @@ import type {
   SettingsStatus,
 } from '#shared/plugins/office/settings.ts'
 import { useMessages } from '../../../i18n/messages.ts'
-import { ErrorNote } from '../../../ui/ErrorNote.tsx'
+import { ErrorNote, ErrorText } from '../../../ui/ErrorNote.tsx'
 import { useTask } from '../../../ui/useTask.ts'
 import { settingsWords } from './messages.ts'
 import { changeSettings } from './settingsApi.ts'
@@ -41,12 +41,6 @@ export function useSettingsChange<Name extends SettingsChange>(
     isRunning: task.isRunning,
     isDone: failure === null,
     result: task.result,
-    note: failure ? (
-      <p className="error-note" role="alert">
-        {words.failure[failure]}
-      </p>
-    ) : (
-      <ErrorNote error={task.error} />
-    ),
+    note: failure ? <ErrorText>{words.failure[failure]}</ErrorText> : <ErrorNote error={task.error} />,
   }
 }

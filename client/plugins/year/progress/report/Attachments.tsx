@@ -18,6 +18,7 @@ import { useMessages } from '../../../../i18n/messages.ts'
 import type { PlanFiles } from '../../../../sync/files/planFiles.ts'
 import { useMe } from '../../../../ui/useMe.ts'
 import { erasureWords } from '../../../../features/erasure/messages.ts'
+import { ErrorText } from '../../../../ui/ErrorNote.tsx'
 import { FileButton } from '../../../../ui/FileButton.tsx'
 import { useWords } from '../useWords.ts'
 
@@ -58,9 +59,7 @@ export function AttachmentField({ files, isBusy, onBusy, onChange }: FieldProps)
   return (
     <fieldset aria-busy={isBusy}>
       {errors.map((error) => (
-        <p key={error} className="error-note" role="alert">
-          {error}
-        </p>
+        <ErrorText key={error}>{error}</ErrorText>
       ))}
       <FileButton
         multiple
