@@ -65,7 +65,7 @@ export class Device {
 
   /** Opens the plan in a new tab. */
   async open(plan: PlanId): Promise<PlanSession> {
-    const opened = openPlan(this.person.me, plan, this.Socket)
+    const opened = openPlan(this.person.me, plan, { Socket: this.Socket })
     onTestFinished(() => opened.close())
     return vi.waitUntil(() => opened.session.get(), { timeout: 30_000, interval: 10 })
   }

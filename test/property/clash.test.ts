@@ -125,3 +125,30 @@ test.each(['unread', 'loaded'])(
     )
   },
 )
+
+test('[W13] a stock client types on without a replica, unless an unread edit is in the same text', () => {
+  const first = new Y.Doc()
+  first.getXmlFragment(BODY).push([paragraphOf(WORDS), paragraphOf(WORDS)])
+  const base = Y.encodeStateAsUpdate(first)
+  const typed = (client: number, block: number): Uint8Array[] => {
+    const doc = edited(first, client, [])
+    const updates: Uint8Array[] = []
+    doc.on('update', (update: Uint8Array) => updates.push(update))
+    for (const at of [0, 1]) texts(doc)[block]?.insert(at, '1')
+    return updates
+  }
+  const kindAfter = (theirBlock: number): string => {
+    const index = new TextIndex()
+    index.addLogged(base)
+    const replica = new WorkerReplica(newPlanId(), [base])
+    const limits = { maxBytes: Infinity, dryRun: false, barredClients: [] }
+    const [[start = base, update = base], unread] = [typed(4, 0), typed(5, theirBlock)]
+    for (const one of [start, ...unread]) replica.validate({ ...limits, update: one }, index)
+    return index.validate({
+      ...limits,
+      update,
+      sender: { client: 4, isBacklog: false, vector: null, unread },
+    }).kind
+  }
+  expect([kindAfter(1), kindAfter(0)]).toEqual(['applied', 'compared'])
+})

@@ -48,7 +48,7 @@ async function onSmallDisk() {
     headers.set('origin', server.url)
     return fetch(path.startsWith('/') ? `${server.url}${path}` : path, { ...init, headers })
   })
-  const opened = openPlan({ user: member.me.user }, plan, socketOf(member))
+  const opened = openPlan({ user: member.me.user }, plan, { Socket: socketOf(member) })
   onTestFinished(() => opened.close())
   const session = await shown(opened)
   await vi.waitUntil(() => kind(session) === 'saved', 10_000)

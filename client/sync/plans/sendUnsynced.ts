@@ -1,6 +1,6 @@
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { StoredName } from '../record/recordStore.ts'
-import { openInBackground } from '../session/openPlan.ts'
+import { openPlan } from '../session/openPlan.ts'
 import type { CopyOwner, PlanSession } from '../planSession.ts'
 
 /** Timeout per plan. */
@@ -31,7 +31,7 @@ export async function syncClosedPlan(
   stop: AbortSignal,
   members?: readonly StoredName[],
 ): Promise<boolean> {
-  const opened = openInBackground(me, plan)
+  const opened = openPlan(me, plan, { isHidden: true })
   const { promise, resolve } = Promise.withResolvers<boolean>()
   const giveUp = (): void => resolve(false)
   const timer = setTimeout(giveUp, GIVE_UP_MS)

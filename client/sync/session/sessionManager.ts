@@ -42,7 +42,7 @@ export type TextSession = Pick<PlanSession, 'doc' | 'awareness' | 'access' | 'fa
 }
 
 /** `isHidden` keeps the user out of the plan's presence. */
-type SessionOptions = { Socket?: SocketConstructor | undefined; isHidden?: boolean }
+export type SessionOptions = { Socket?: SocketConstructor | undefined; isHidden?: boolean }
 
 /** An open plan as its page sees it: the text, the access and the sync state, across replacements of its replica. */
 export class SessionManager implements OpenedPlan {

@@ -9,7 +9,7 @@ import { createPlan } from '../../../client/sync/plans/createPlan.ts'
 import { countDecisions } from '../../../client/sync/plans/importWork.ts'
 import type { PlanSession } from '../../../client/sync/planSession.ts'
 import { PrivateCopyStore, readDrafts } from '../../../client/sync/record/privateCopyStore.ts'
-import { openInBackground } from '../../../client/sync/session/openPlan.ts'
+import { openPlan } from '../../../client/sync/session/openPlan.ts'
 import { docOf } from '../../../client/sync/yjs/updates.ts'
 import { planScope, sha256 } from '../../../server/store/record/journal.ts'
 import { readRecordState } from '../../../server/store/record/recordState.ts'
@@ -114,7 +114,7 @@ test('[L11] the work arrives also while the plan is being copied in the backgrou
   await writeOffline()
   const file = await phone.moveAddress()
   phone.connect(app)
-  const copying = openInBackground(phone.me, plan)
+  const copying = openPlan(phone.me, plan, { isHidden: true })
   onTestFinished(() => copying.close())
 
   await phone.import(app, file)
