@@ -9,7 +9,6 @@ export type WordComment = {
   done: boolean
 }
 
-const ignore = (): void => undefined
 const endOf = ({ from, text }: CommentRange): number => from + text.length
 
 /** Without commentsExtended.xml's links, a reply is a comment on the same text as the one before it, or at its end. */
@@ -31,7 +30,7 @@ export function readComments(
     const comment = comments.at(-1)
     if (comment) comment.text += text
   }
-  visitXml(xml ?? '<comments/>', {
+  visitXml(xml, {
     open: ({ name, attributes: { id = '', author = '', paraId, val } }) => {
       isText = name === 't'
       if (name === 'comment') comments.push({ author, text: '', range: ranges.get(id), done: false })
@@ -43,7 +42,7 @@ export function readComments(
     close: () => void (isText = false),
     text: (text) => write(isText ? text : ''),
   })
-  visitXml(extended ?? '<commentsEx/>', {
+  visitXml(extended, {
     open: ({ attributes: { paraId, paraIdParent, done } }) => {
       const comment = byParagraph.get(paraId)
       if (comment)
@@ -52,8 +51,6 @@ export function readComments(
           done: done === '1' || done === 'true',
         })
     },
-    close: ignore,
-    text: ignore,
   })
   // LibreOffice 7.4 saves no reply links, so in a file without any, comments on the same words form one thread.
   const isLinked = comments.some(({ parent }) => parent)

@@ -6,9 +6,8 @@ import { Omissions } from '../omissions.ts'
 import type { PlanContent } from '../planJson.ts'
 import { readBody } from './body.ts'
 import { type DocumentText, documentText } from './document.ts'
-import { linksOf } from './looks.ts'
 import { numberingOf } from './numbering.ts'
-import { OfficePackage, relationshipsPath } from './parts.ts'
+import { OfficePackage } from './parts.ts'
 import { Pictures } from './pictures.ts'
 import { readStamps } from './stamp.ts'
 import { readStructure, STRUCTURE_PART } from './structure.ts'
@@ -72,7 +71,7 @@ export function readDocx(
       parts.xml(related.find(({ type }) => type === name)?.path ?? `word/${name}.xml`)
     const styles = stylesOf(xml('styles'))
     const numbering = numberingOf(xml('numbering'), styles.listOf)
-    const links = linksOf(parts.xml(relationshipsPath(main)))
+    const links = parts.links(main)
     const document = documentText(readBody(body, { styles, links, pictures }), styles, numbering, omissions)
     if (document.text.length > MAX_IMPORT_BYTES) return { ok: false, why: 'too-large' }
     if (hasTooManyLines(document.text)) return { ok: false, why: 'too-long' }

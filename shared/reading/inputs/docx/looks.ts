@@ -3,7 +3,6 @@ import { mayLink } from '#shared/text/mayLink.ts'
 import type { TextPiece } from './bodyTree.ts'
 import type { Styles } from './styles.ts'
 import type { WordElement } from './xml.ts'
-import { visitXml } from './xml.ts'
 
 /** How runs of a document look: what is in a run's own properties, and the link that it is in. */
 
@@ -27,20 +26,6 @@ const MAX_NESTED_FIELDS = 4
 
 /** PAGE, HYPERLINK, TOC and so on. */
 export const fieldName = (code: string): string => /\w+|\S/u.exec(code.slice(0, 100))?.[0].toUpperCase() ?? ''
-
-/** The addresses of a document's links by their id (word/_rels/document.xml.rels). Throws BadXml. */
-export function linksOf(xml: string | null): ReadonlyMap<string, string> {
-  const links = new Map<string, string>()
-  if (xml === null) return links
-  visitXml(xml, {
-    open: ({ attributes: { Id: id, Target: target, TargetMode: mode } }) => {
-      if (id !== undefined && target !== undefined && mode === 'External') links.set(id, target)
-    },
-    close: () => undefined,
-    text: () => undefined,
-  })
-  return links
-}
 
 /** Follows a document's runs, links and fields, and says what their words look like. */
 export class RunLooks {

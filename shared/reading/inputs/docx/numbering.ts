@@ -104,7 +104,7 @@ function parse(xml: string | null): Parsed {
   let num: Num | null = null
   let level: Level | null = null
   let override = 0
-  visitXml(xml ?? '<numbering/>', {
+  visitXml(xml, {
     open: ({ name, attributes }) => {
       const value = attributes['val']
       if (name === 'abstractNum') {
@@ -133,7 +133,6 @@ function parse(xml: string | null): Parsed {
       else if (name === 'abstractNum') list = null
       else if (name === 'num') num = null
     },
-    text: () => undefined,
   })
   return parsed
 }

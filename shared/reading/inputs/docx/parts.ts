@@ -1,4 +1,4 @@
-import { type UnzipFileFilter, unzipSync } from 'fflate'
+import { unzipSync, type UnzipFileFilter, type UnzipFileInfo } from 'fflate'
 import { MAX_FILE_BYTES } from '#shared/plan/files/file.ts'
 import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
 import { type DecodeAs, UnreadableFile } from '../decode.ts'
@@ -16,7 +16,7 @@ type Relationship = { id: string; type: string; path: string }
 
 const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1)
 
-export const relationshipsPath = (part: string): string =>
+const relationshipsPath = (part: string): string =>
   `${folderOf(part)}_rels/${part.slice(folderOf(part).length)}.rels`
 
 function resolvePath(from: string, target: string): string {
@@ -28,39 +28,34 @@ function resolvePath(from: string, target: string): string {
   return segments.join('/')
 }
 
-/** The packed size of a .docx without its images. For any other file, its whole size. */
-function sizeWithoutImages(bytes: Uint8Array): number {
-  let [entries, images, rest] = [0, 0, 0]
-  const filter: UnzipFileFilter = ({ name, size }) => {
-    if (++entries > MAX_ENTRIES) throw new UnreadableFile('too-large')
-    if (name.startsWith('word/media/') && !XML_PART.test(name)) images += size
-    else rest += size
+/** A package's entries, listed without unpacking them. None if it is no package, or has too many. */
+function entriesOf(bytes: Uint8Array): UnzipFileInfo[] {
+  const entries: UnzipFileInfo[] = []
+  const filter: UnzipFileFilter = (entry) => {
+    if (entries.push(entry) > MAX_ENTRIES) throw new UnreadableFile('too-large')
     return false
   }
   try {
     unzipSync(bytes, { filter })
-    // An image may declare a false size.
-    return Math.max(rest, bytes.length - images)
+    return entries
   } catch {
-    return bytes.length
+    return []
   }
 }
 
-/** Whether a file is a package with this part, judged without unpacking it. */
-export function hasPart(bytes: Uint8Array, path: string): boolean {
-  const names: string[] = []
-  try {
-    unzipSync(bytes, {
-      filter: ({ name }) => {
-        if (names.push(name) > MAX_ENTRIES) throw new UnreadableFile('too-large')
-        return false
-      },
-    })
-  } catch {
-    return false
-  }
-  return names.includes(path)
+/** The packed size of a .docx without its images. For any other file, its whole size. */
+function sizeWithoutImages(bytes: Uint8Array): number {
+  let [images, rest] = [0, 0]
+  for (const { name, size } of entriesOf(bytes))
+    if (name.startsWith('word/media/') && !XML_PART.test(name)) images += size
+    else rest += size
+  // An image may declare a false size.
+  return Math.max(rest, bytes.length - images)
 }
+
+/** Whether a file is a package with this part, judged without unpacking it. */
+export const hasPart = (bytes: Uint8Array, path: string): boolean =>
+  entriesOf(bytes).some(({ name }) => name === path)
 
 /** The XML parts of a .docx or .xlsx; images stay packed. Throws UnreadableFile. */
 export class OfficePackage {
@@ -129,8 +124,7 @@ export class OfficePackage {
 
   /** Visits a part's elements, if the part exists. */
   forEachElement(path: string, open: (element: WordElement) => void): void {
-    const xml = this.xml(path)
-    if (xml !== null) visitXml(xml, { open, close: () => undefined, text: () => undefined })
+    visitXml(this.xml(path), { open })
   }
 
   private allRelationships(part: string): Relationship[] {
@@ -148,6 +142,18 @@ export class OfficePackage {
   relationships(part: string): Relationship[] {
     const found = this.allRelationships(part).filter(({ path }) => this.files.has(path))
     return [...new Map(found.map((one) => [`${one.type} ${one.path}`, one])).values()]
+  }
+
+  /** The addresses of a part's links, by relationship id. */
+  links(part: string): ReadonlyMap<string, string> {
+    const links = new Map<string, string>()
+    this.forEachElement(
+      relationshipsPath(part),
+      ({ attributes: { Id: id, Target: target, TargetMode: mode } }) => {
+        if (id !== undefined && target !== undefined && mode === 'External') links.set(id, target)
+      },
+    )
+    return links
   }
 
   /** Returns a function that inflates a part's embedded files on demand, by relationship id, within the size limits. */

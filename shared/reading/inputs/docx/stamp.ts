@@ -15,15 +15,14 @@ export const encodeStamp = ({ format, tag, version, data }: WordStamp): string =
 export function readValues(xml: string | null): Map<string, string> {
   const values = new Map<string, string>()
   const names: string[] = []
-  if (xml !== null)
-    visitXml(xml, {
-      open: ({ name, attributes }) => void names.push(attributes['name'] ?? name),
-      close: () => void names.pop(),
-      text: (text) => {
-        const key = names[1] ?? names[0] ?? ''
-        values.set(key, (values.get(key) ?? '') + text.trim())
-      },
-    })
+  visitXml(xml, {
+    open: ({ name, attributes }) => void names.push(attributes['name'] ?? name),
+    close: () => void names.pop(),
+    text: (text) => {
+      const key = names[1] ?? names[0] ?? ''
+      values.set(key, (values.get(key) ?? '') + text.trim())
+    },
+  })
   return values
 }
 

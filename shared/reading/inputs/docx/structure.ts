@@ -31,7 +31,6 @@ function textContent(xml: string): string {
       if (name === 'tab') text += '\t'
       if (name === 'br') text += '\n'
     },
-    close: () => undefined,
     text: (part) => {
       text += part
     },

@@ -43,39 +43,37 @@ export function stylesOf(xml: string | null): Styles {
   const styles = new Map<string, Style>()
   let style: Style | null = null
   let defaultStyle = ''
-  if (xml !== null)
-    visitXml(xml, {
-      open: ({ name, attributes }) => {
-        const value = attributes['val']
-        if (name === 'style') {
-          style = {
-            name: '',
-            basedOn: null,
-            list: null,
-            level: null,
-            outline: null,
-            align: null,
-            toggles: new Map(),
-          }
-          styles.set(attributes['styleId'] ?? '', style)
-          if (attributes['type'] === 'paragraph' && /^(?:1|true|on)$/u.test(attributes['default'] ?? ''))
-            defaultStyle = attributes['styleId'] ?? ''
-        } else if (name === 'rPrChange') style = null // The format before a tracked change.
-        else if (TOGGLES.includes(name)) style?.toggles.set(name, !/^(?:0|false|off)$/u.test(value ?? ''))
-        else if (style === null || value === undefined) return
-        else if (name === 'color') style.toggles.set('red', isRedHex(value))
-        else if (name === 'name') style.name = value.toLowerCase()
-        else if (name === 'basedOn') style.basedOn = value
-        else if (name === 'jc') style.align = parseJustification(value)
-        else if (name === 'numId') style.list = value
-        else if (name === 'ilvl') style.level = Number(value)
-        else if (name === 'outlineLvl') style.outline = Number(value)
-      },
-      close: (name) => {
-        if (name === 'style') style = null
-      },
-      text: () => undefined,
-    })
+  visitXml(xml, {
+    open: ({ name, attributes }) => {
+      const value = attributes['val']
+      if (name === 'style') {
+        style = {
+          name: '',
+          basedOn: null,
+          list: null,
+          level: null,
+          outline: null,
+          align: null,
+          toggles: new Map(),
+        }
+        styles.set(attributes['styleId'] ?? '', style)
+        if (attributes['type'] === 'paragraph' && /^(?:1|true|on)$/u.test(attributes['default'] ?? ''))
+          defaultStyle = attributes['styleId'] ?? ''
+      } else if (name === 'rPrChange') style = null // The format before a tracked change.
+      else if (TOGGLES.includes(name)) style?.toggles.set(name, !/^(?:0|false|off)$/u.test(value ?? ''))
+      else if (style === null || value === undefined) return
+      else if (name === 'color') style.toggles.set('red', isRedHex(value))
+      else if (name === 'name') style.name = value.toLowerCase()
+      else if (name === 'basedOn') style.basedOn = value
+      else if (name === 'jc') style.align = parseJustification(value)
+      else if (name === 'numId') style.list = value
+      else if (name === 'ilvl') style.level = Number(value)
+      else if (name === 'outlineLvl') style.outline = Number(value)
+    },
+    close: (name) => {
+      if (name === 'style') style = null
+    },
+  })
   /** The first answer of a style or of those that it is based on. */
   const first = <T>(id: string, ask: (style: Style) => T | null): T | null => {
     let at: string | null = id

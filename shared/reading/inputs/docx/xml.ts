@@ -6,8 +6,8 @@ export type WordElement = { name: string; attributes: Record<string, string> }
 
 export type Visitor = {
   open: (element: WordElement) => void
-  close: (name: string) => void
-  text: (words: string) => void
+  close?: (name: string) => void
+  text?: (words: string) => void
 }
 
 /** A part that is no XML, or brings a document type with it: entities are never expanded. */
@@ -23,8 +23,9 @@ const DEPTH = 500
 
 const local = (name: string): string => name.slice(name.indexOf(':') + 1)
 
-/** Goes through a part of a .docx once. Throws BadXml. */
-export function visitXml(xml: string, { open, close, text }: Visitor): void {
+/** Goes through a part of a .docx once, if the part exists. Throws BadXml. */
+export function visitXml(xml: string | null, { open, close, text = () => undefined }: Visitor): void {
+  if (xml === null) return
   const parser = new SaxesParser()
   let depth = 0
   parser.on('doctype', () => {
@@ -42,7 +43,7 @@ export function visitXml(xml: string, { open, close, text }: Visitor): void {
   })
   parser.on('closetag', ({ name }) => {
     depth -= 1
-    close(local(name))
+    close?.(local(name))
   })
   parser.on('text', text)
   parser.on('cdata', text)

@@ -3,8 +3,7 @@ import readExcelFile from 'read-excel-file/universal'
 import { UnreadableFile } from '../decode.ts'
 import type { DocumentText } from '../docx/document.ts'
 import { visitXml } from '../docx/xml.ts'
-import { linksOf } from '../docx/looks.ts'
-import { type OfficePackage, relationshipsPath } from '../docx/parts.ts'
+import type { OfficePackage } from '../docx/parts.ts'
 import type { Omissions } from '../omissions.ts'
 import { DocumentBuilder } from './builder.ts'
 import { withSeparateTokens } from './cellText.ts'
@@ -36,7 +35,6 @@ function reportMargins(xml: string, omissions: Omissions): void {
     open: ({ name }) => {
       tag = name
     },
-    close: () => undefined,
     text: (coded) => {
       if (/(?:Header|Footer)$/u.test(tag))
         reportMargin(tag.endsWith('Header') ? 'header' : 'footer', coded, omissions)
@@ -70,7 +68,7 @@ export async function readXlsx(parts: OfficePackage): Promise<DocumentText> {
     const xml = parts.xml(path) ?? ''
     reportMargins(xml, omissions)
     if (xml.search(ERROR_TYPE) >= 0) files[path] = strToU8(xml.replace(ERROR_TYPE, 'str'))
-    for (const href of linksOf(parts.xml(relationshipsPath(path))).values()) omissions.add('link', `${href} `)
+    for (const href of parts.links(path).values()) omissions.add('link', `${href} `)
     for (const part of parts.relationships(path)) {
       if (part.type === 'comments') omissions.add('comments', parts.text(part.path))
       if (part.type === 'drawing' && parts.xml(part.path)?.includes('Anchor'))
