@@ -16,16 +16,24 @@ export const alignsByLine = (lines: readonly Layout[]): LineAligns =>
 
 const countBreaks = (text: string): number => text.split('\n').length - 1
 
+/** The source line on which each block's text starts. */
+export function startLines(front: Front, blocks: readonly Block[]): number[] {
+  const parts = sourceOfEachBlock(front, blocks)
+  let lastLine = 0
+  return blocks.map(({ text, tail }, index) => {
+    lastLine += countBreaks(parts[index] ?? '')
+    return lastLine - countBreaks(text + (tail ?? ''))
+  })
+}
+
 /** Gives each imported block the layout of the source line on which its text starts. */
 export function alignBlocks(front: Front, blocks: readonly Block[], aligns: LineAligns): Block[] {
   if (aligns.size === 0) return [...blocks]
-  const parts = sourceOfEachBlock(front, blocks)
+  const starts = startLines(front, blocks)
   const signature = withSigners(blocks, signatureIndexes(blocks))
-  let lastLine = 0
   let unseen = 0
   return blocks.map((read, index) => {
-    lastLine += countBreaks(parts[index] ?? '')
-    const line = lastLine - countBreaks(read.text + (read.tail ?? ''))
+    const line = starts[index] ?? 0
     const { align, indent } = aligns.get(line) ?? {}
     // A page may start at a month heading, or within the block before.
     let page: Layout['page']

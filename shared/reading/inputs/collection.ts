@@ -57,39 +57,44 @@ function titledHeads(lines: readonly string[], marked: DocumentText['marked'] = 
   return new Set(alike.map(({ title }) => title)).size < alike.length ? [] : alike.map(({ at }) => at)
 }
 
-/** The lines of a document from one to before another, with their tables. */
-function slice(
-  { text, tables, marked, marks, aligns, images, files, passed = [] }: DocumentText,
-  from: number,
-  to: number,
+/** A document with only some of its lines, and what it knows of them under their new numbers. All tables stay. */
+function keepLines(
+  { text, tables, marked, marks, aligns, images, files }: DocumentText,
+  isKept: (line: number) => boolean,
 ): DocumentText {
   const lines = text.split('\n')
-  const before = lines.slice(0, from).filter((line) => line === TABLE).length
-  const own = lines.slice(from, to)
-  const count = own.filter((line) => line === TABLE).length
+  const places = new Map<number, number>()
+  for (const line of lines.keys()) if (isKept(line)) places.set(line, places.size)
+  const renumbered = <T>(known: ReadonlyMap<number, T> = new Map()): Map<number, T> =>
+    new Map(
+      [...known].flatMap(([line, value]) => {
+        const place = places.get(line)
+        return place === undefined ? [] : [[place, value] as const]
+      }),
+    )
   return {
-    text: own.join('\n'),
-    tables: tables.slice(before, before + count),
-    marked: byLine(marked, (line) => (line >= from && line < to ? line - from : undefined)),
-    marks: byLine(marks, (line) => (line >= from && line < to ? line - from : undefined)),
-    aligns: byLine(aligns, (line) => (line >= from && line < to ? line - from : undefined)),
-    images: byLine(images, (line) => (line >= from && line < to ? line - from : undefined)),
+    text: lines.filter((_, line) => places.has(line)).join('\n'),
+    tables,
+    marked: renumbered(marked),
+    marks: renumbered(marks),
+    aligns: renumbered(aligns),
+    images: renumbered(images),
     files,
-    passed: passed.filter((line) => line >= from && line < to).map((line) => line - from),
   }
 }
 
-/** Renumbers per-line data, and drops that of lines without a new number. */
-const byLine = <T>(
-  known: ReadonlyMap<number, T> = new Map(),
-  placeOf: (line: number) => number | undefined,
-): Map<number, T> =>
-  new Map(
-    [...known].flatMap(([line, value]) => {
-      const at = placeOf(line)
-      return at === undefined ? [] : [[at, value] as const]
-    }),
-  )
+/** The lines of a document from one to before another, with their tables. */
+function slice(document: DocumentText, from: number, to: number): DocumentText {
+  const { text, tables, passed = [] } = document
+  const lines = text.split('\n')
+  const tablesAbove = (end: number): number => lines.slice(0, end).filter((line) => line === TABLE).length
+  const isKept = (line: number): boolean => line >= from && line < to
+  return {
+    ...keepLines(document, isKept),
+    tables: tables.slice(tablesAbove(from), tablesAbove(to)),
+    passed: passed.filter(isKept).map((line) => line - from),
+  }
+}
 
 /**
  * Splits a collection into its plans, each from its numbered line or its title, and the text before the first. A
@@ -129,26 +134,7 @@ export function withoutEnd(
 }
 
 /** A document without these lines, by number from 0. */
-export function withoutLines(
-  { text, tables, marked, marks, aligns, images, files }: DocumentText,
-  numbers: readonly number[],
-): DocumentText {
+export function withoutLines(document: DocumentText, numbers: readonly number[]): DocumentText {
   const gone = new Set(numbers)
-  const lines = text.split('\n')
-  const place = new Map<number, number>()
-  const kept: string[] = []
-  for (const [index, line] of lines.entries()) {
-    if (gone.has(index)) continue
-    place.set(index, kept.length)
-    kept.push(line)
-  }
-  return {
-    text: kept.join('\n'),
-    tables,
-    marked: byLine(marked, (line) => place.get(line)),
-    marks: byLine(marks, (line) => place.get(line)),
-    aligns: byLine(aligns, (line) => place.get(line)),
-    images: byLine(images, (line) => place.get(line)),
-    files,
-  }
+  return keepLines(document, (line) => !gone.has(line))
 }

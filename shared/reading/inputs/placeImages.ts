@@ -1,7 +1,7 @@
 import type { Block, Front, PlacedImage } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { ImageAttrs } from '#shared/plan/blocks/image.ts'
-import { sourceOfEachBlock } from '#shared/plan/blocks/sourceOf.ts'
+import { startLines } from './alignBlocks.ts'
 
 /** The images that follow each source line, by line number from 0. */
 export type LineImages = ReadonlyMap<number, readonly ImageAttrs[]>
@@ -17,12 +17,7 @@ export function placeImages(
   makeId: () => BlockId,
 ): Block[] {
   if (images.size === 0) return blocks
-  const parts = sourceOfEachBlock(front, blocks)
-  let lastLine = 0
-  const starts = blocks.map(({ text, tail }, index) => {
-    lastLine += (parts[index] ?? '').split('\n').length - 1
-    return lastLine - (text + (tail ?? '')).split('\n').length + 1
-  })
+  const starts = startLines(front, blocks)
   const placed = [...blocks]
   for (const [line, own] of images) {
     const previous = starts.findLastIndex((start) => start <= line)

@@ -228,25 +228,29 @@ export function documentText(
   }
   const { lines, tables, marked, images } = writer
   if (writer.hasLostFrame) omissions.add('frame')
-  return {
-    text: lines.map(({ words }) => words).join('\n'),
-    tables,
-    omitted: omissions.list(),
-    marked: withTitle(lines, marked),
-    aligns: alignsByLine(lines),
-    images,
-    marks: marksByLine(lines),
-  }
+  return { ...documentOfLines(lines, tables, marked, omissions), images }
 }
+
+/** The document that a format's reader has collected. */
+export const documentOfLines = (
+  lines: readonly Line[],
+  tables: ImportedCell[][][],
+  marked: MarkedHeadings,
+  omissions: Omissions,
+): DocumentText => ({
+  text: lines.map(({ words }) => words).join('\n'),
+  tables,
+  omitted: omissions.list(),
+  marked: withTitle(lines, marked),
+  aligns: alignsByLine(lines),
+  marks: marksByLine(lines),
+})
 
 /**
  * Many give the title the style of a first heading, and their sections that of a second: then it is the title, and
  * the others are a level higher. A number makes it a section like any other.
  */
-export function withTitle(
-  lines: readonly MarkedText[],
-  marked: ReadonlyMap<number, HeadingLevel>,
-): ReadonlyMap<number, HeadingLevel> {
+function withTitle(lines: readonly MarkedText[], marked: MarkedHeadings): MarkedHeadings {
   const first = lines.findIndex(({ words }) => words.trim() !== '')
   const isTop = [...marked].every(([line, level]) => (line === first ? level === 1 : level > 1))
   if (marked.get(first) !== 1 || !isTop || typedNumber(lines[first]?.words ?? '') !== null) return marked

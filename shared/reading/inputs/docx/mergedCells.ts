@@ -15,11 +15,6 @@ export type RawCell = {
 /** A row of a table; `before` are the columns that it leaves out at its beginning. */
 export type RawRow = { before: number; cells: RawCell[] }
 
-/** A column that begins before no cell. */
-const EMPTY: MarkedText = { words: '', marks: [] }
-
-export const emptyCell = (): RawCell => ({ words: EMPTY, columns: 1, isBelow: false, isBehind: false })
-
 type Open = ImportedCell & { rows: number; columns: number }
 
 /** Adds the words of a merged cell's part, which nothing shows, to its first cell. */
@@ -38,7 +33,7 @@ export function mergedRows(rows: readonly RawRow[]): ImportedCell[][] {
     const now = new Map<number, Open>()
     const goingOn: Open[] = []
     let column = Math.min(before, CELL_COLUMNS)
-    if (column > 0) own.push({ ...EMPTY, rows: 1, columns: column })
+    if (column > 0) own.push({ words: '', marks: [], rows: 1, columns: column })
     let last: Open | null = null
     for (const { words, columns, isBelow, isBehind, images, ...layout } of cells) {
       const over = isBelow ? above.get(column) : undefined

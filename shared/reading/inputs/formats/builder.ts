@@ -2,13 +2,11 @@ import { CELL_COLUMNS, type HeadingLevel } from '#shared/plan/blocks/block.ts'
 import { type Layout, pageField } from '#shared/plan/blocks/layout.ts'
 import { type Mark, type MarkedText, splitMarkedLines, trimMarkedText } from '#shared/plan/blocks/marks.ts'
 import { TABLE } from '../../reader/text.ts'
-import { alignsByLine } from '../alignBlocks.ts'
 import { UnreadableFile } from '../decode.ts'
 import { type ImportedCell, withShares } from '../docx/cell.ts'
-import { type DocumentText, withTitle } from '../docx/document.ts'
-import { emptyCell, mergedRows, type RawCell } from '../docx/mergedCells.ts'
+import { documentOfLines, type DocumentText } from '../docx/document.ts'
+import { mergedRows, type RawCell } from '../docx/mergedCells.ts'
 import { MAX_PARAGRAPHS } from '../importLimit.ts'
-import { marksByLine } from '../marked.ts'
 import { Omissions } from '../omissions.ts'
 import { tableLength } from './tableEnd.ts'
 
@@ -54,7 +52,7 @@ export function usedGridCells(rows: ImportGrid, shares?: readonly number[]): Imp
         const last = cells.at(-1)
         const isBelow = cell !== undefined && rows[index - 1]?.[column] === cell
         if (last !== undefined && cell !== undefined && row[columns[at - 1] ?? -1] === cell) last.columns += 1
-        else cells.push({ ...emptyCell(), isBelow, words: wordsOf(isBelow ? undefined : cell) })
+        else cells.push({ columns: 1, isBelow, isBehind: false, words: wordsOf(isBelow ? undefined : cell) })
       }
       return { before: 0, cells }
     }),
@@ -117,14 +115,6 @@ export class DocumentBuilder {
 
   build(): DocumentText {
     if (this.lines.length === 0) throw new UnreadableFile(this.omissions.has('image') ? 'picture' : 'empty')
-    const { lines } = this
-    return {
-      text: lines.map(({ words }) => words).join('\n'),
-      tables: this.tables,
-      marked: withTitle(lines, this.headings),
-      marks: marksByLine(lines),
-      aligns: alignsByLine(lines),
-      omitted: this.omissions.list(),
-    }
+    return documentOfLines(this.lines, this.tables, this.headings, this.omissions)
   }
 }
