@@ -34,11 +34,13 @@ export class LineWriter {
   /** The orientation of the open line, and whether a break precedes it. */
   orientation: Orientation = 'portrait'
   startsPage = false
+  /** The next line's marker. */
+  marker: HtmlListMarker | null = null
+  /** The heading level of the next lines. */
+  heading: number | null = null
   private lastOrientation: Orientation = 'portrait'
   private open = ''
   private charMarks: (readonly MarkType[])[] = []
-  private marker: HtmlListMarker | null = null
-  private heading: number | null = null
 
   /** Adds text with these marks. With `isPre`, a newline ends the line. */
   words(words: string, isPre: boolean, marks: readonly MarkType[]): void {
@@ -66,19 +68,9 @@ export class LineWriter {
     this.open += ' '
   }
 
-  /** Sets the next line's marker. */
-  mark(marker: HtmlListMarker | null): void {
-    this.marker = marker
-  }
-
   /** Drops a written-out marker, which belongs to its own paragraph even if that is empty. */
   forget(): void {
     if (this.marker?.isDrawn === false) this.marker = null
-  }
-
-  /** Sets the heading level of the next lines. */
-  level(heading: number | null): void {
-    this.heading = heading
   }
 
   addLine(line: HtmlLine): void {

@@ -49,17 +49,9 @@ export function writtenMarker(element: HtmlElement): string {
 }
 
 /** Counts the items of a list: where it begins, and where an item says its own number. */
-export class Counter {
-  private last: number
-
-  constructor(list: HtmlElement) {
-    this.last = intOf(list.getAttribute('start'), 1) - 1
-  }
-
-  next(item: HtmlElement): number {
-    this.last = intOf(item.getAttribute('value'), this.last + 1)
-    return this.last
-  }
+export function itemCounter(list: HtmlElement): (item: HtmlElement) => number {
+  let last = intOf(list.getAttribute('start'), 1) - 1
+  return (item) => (last = intOf(item.getAttribute('value'), last + 1))
 }
 
 function intOf(text: string | null, otherwise: number): number {

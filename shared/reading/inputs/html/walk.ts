@@ -15,7 +15,7 @@ import {
 } from './element.ts'
 import { HtmlMarks } from './htmlMarks.ts'
 import { type HtmlLine, LineWriter, TITLE_BREAK } from './lineWriter.ts'
-import { Counter, drawnMarker, writtenMarker } from './listMarkers.ts'
+import { drawnMarker, itemCounter, writtenMarker } from './listMarkers.ts'
 import { breaksPage, orientationOf, htmlTableShares } from './pageLayout.ts'
 
 const BLOCK_TAGS = new Set(
@@ -42,7 +42,7 @@ export type HtmlContent = { lines: HtmlLine[]; tables: SpannedCell[][][] }
 /** What an element inherits from its ancestors. */
 type Context = {
   listDepth: number
-  counter: Counter | null
+  counter: ((item: HtmlElement) => number) | null
   isPre: boolean
   isInCell: boolean
   isInHeading: boolean
@@ -89,7 +89,7 @@ class Walker {
     const { tagName } = element
     const style = styleAttribute(element)
     if (/mso-list\s*:\s*ignore/iu.test(style)) {
-      writer.mark({ text: writtenMarker(element), isDrawn: false, depth: 0 })
+      writer.marker = { text: writtenMarker(element), isDrawn: false, depth: 0 }
       return
     }
     // A line break does not split a heading.
@@ -104,10 +104,10 @@ class Walker {
     if (isBlock) writer.orientation = orientationOf(element, this.rules.landscape) ?? orientation
     writer.startsPage ||= isBlock && breaksPage(style, 'before')
     if (isBlock) writer.align = htmlAlign(element)
-    if (heading !== null) writer.level(heading)
+    if (heading !== null) writer.heading = heading
     if (tagName === 'LI') {
-      const text = drawnMarker(element, context.counter?.next(element) ?? 1)
-      if (text !== '') writer.mark({ text, isDrawn: true, depth: Math.max(0, context.listDepth - 1) })
+      const text = drawnMarker(element, context.counter?.(element) ?? 1)
+      if (text !== '') writer.marker = { text, isDrawn: true, depth: Math.max(0, context.listDepth - 1) }
     }
     if (tagName === 'TABLE') this.table(element, context)
     else this.children(element, childContext(element, style, context))
@@ -115,9 +115,9 @@ class Walker {
     writer.align = outerAlign
     writer.orientation = orientation
     writer.startsPage ||= isBlock && breaksPage(style, 'after')
-    if (tagName === 'LI') writer.mark(null)
+    if (tagName === 'LI') writer.marker = null
     else if (isBlock) writer.forget()
-    if (heading !== null) writer.level(null)
+    if (heading !== null) writer.heading = null
     if (tagName === 'TD' || tagName === 'TH') writer.space()
   }
 
@@ -165,7 +165,7 @@ function childContext(element: HtmlElement, style: string, context: Context): Co
     isPre: space === undefined ? context.isPre || tagName === 'PRE' : /^(?:pre|break)/iu.test(space),
     isInHeading: context.isInHeading || /^H[1-6]$/u.test(tagName),
     isInTitle: context.isInTitle || (tagName === 'H1' && !context.isInCell),
-    ...(isList && { listDepth: context.listDepth + 1, counter: new Counter(element) }),
+    ...(isList && { listDepth: context.listDepth + 1, counter: itemCounter(element) }),
   }
 }
 
