@@ -12,7 +12,8 @@ export async function writeConsultationReport(
   format: ReportFormat,
   options: Pick<DocxOptions, 'footer' | 'locale'> = {},
 ): Promise<Uint8Array> {
-  if (format === 'xlsx') return (await import('./xlsx.ts')).writeTableXlsx(report, REPORT_WIDTHS, plan.lang)
+  if (format === 'xlsx')
+    return (await import('./xlsx.ts')).writeTablesXlsx([{ ...report, widths: REPORT_WIDTHS }], plan.lang)
   const { blocks, landscape } = reportPaper(report)
   const document = { version: plan.version, lang: plan.lang, title: report.title, blocks }
   if (format === 'html') return encodeUtf8(writeHtml(document).text)

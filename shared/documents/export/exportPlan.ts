@@ -74,90 +74,68 @@ type Writer = (
   options: ExportOptions,
 ) => Output | Promise<Output>
 
-type Format = { load: () => Writer | Promise<Writer>; omits: (rendered: RenderedPlan) => ExportLoss[] }
+const HAS_PAGES: ReadonlySet<ExportFormat> = new Set(['docx', 'html'])
+/** These have the whole text with its images. The others have only its rows. */
+const HAS_TEXT: ReadonlySet<ExportFormat> = new Set(['docx', 'md', 'html', 'json'])
 
-/** An annex shows every corrected value. */
-const unprintedCorrections = ({ plan: { goals, monthly }, annex }: RenderedPlan): ExportLoss[] =>
-  !annex &&
-  [...goals, ...monthly].some(({ fixed }) => fixed.some((field) => field !== 'owners' && field !== 'amount'))
-    ? ['corrections']
-    : []
-
-const prose = ({ plan: { goals, monthly } }: RenderedPlan): ExportLoss[] =>
-  goals.length + monthly.length === 0 ? ['prose', 'no-entries'] : ['prose']
+function omittedBy(format: ExportFormat, { plan, annex }: RenderedPlan): ExportLoss[] {
+  const entries = [...plan.goals, ...plan.monthly]
+  if (!HAS_TEXT.has(format)) return entries.length === 0 ? ['prose', 'no-entries'] : ['prose']
+  // JSON keeps every corrected value, and an annex shows it.
+  if (format === 'json' || annex) return []
+  const fields = entries.flatMap(({ fixed }) => fixed)
+  return fields.some((field) => field !== 'owners' && field !== 'amount') ? ['corrections'] : []
+}
 
 const isChosen = ({ internal }: Thread, { comments, internalComments }: ExportOptions): boolean =>
   (internal ? internalComments : comments) === true
 
-const FORMATS: Record<ExportFormat, Format> = {
-  docx: {
-    omits: unprintedCorrections,
-    load: async () => {
-      const { writeAdoptedDocx, writePlanDocx } = await import('./docx/planDocx.ts')
-      const { writeDocx } = await import('./docx/writeDocx.ts')
-      return async (input, chosen) => {
-        const { fields, letterhead, documentNumber, timeZone, locale } = chosen
-        const { doc, document, discussion, files, footer } = input
-        const wanted = discussion?.threads.filter((thread) => isChosen(thread, chosen)) ?? []
-        const located =
-          discussion && wanted.length > 0
-            ? marginThreads(doc, { ...discussion, threads: wanted }, document.lang)
-            : []
-        const threads = withPrintedRanges(located, input)
-        const options = { letterhead, documentNumber, threads, timeZone, locale, files, footer }
-        const edition = editionOf(input)
-        if (edition.kind === 'preview') return { bytes: await writeDocx(document, options) }
-        if (edition.kind !== 'adopted')
-          return {
-            bytes: await writePlanDocx(input, doc, document, options, input.frozen ? undefined : fields),
-          }
-        const frozen = input.frozen ?? frozenPlanOf(doc)
+const WRITERS: Record<ExportFormat, () => Writer | Promise<Writer>> = {
+  docx: async () => {
+    const { writeAdoptedDocx, writePlanDocx } = await import('./docx/planDocx.ts')
+    const { writeDocx } = await import('./docx/writeDocx.ts')
+    return async (input, chosen) => {
+      const { fields, letterhead, documentNumber, timeZone, locale } = chosen
+      const { doc, document, discussion, files, footer } = input
+      const wanted = discussion?.threads.filter((thread) => isChosen(thread, chosen)) ?? []
+      const located =
+        discussion && wanted.length > 0
+          ? marginThreads(doc, { ...discussion, threads: wanted }, document.lang)
+          : []
+      const threads = withPrintedRanges(located, input)
+      const options = { letterhead, documentNumber, threads, timeZone, locale, files, footer }
+      const edition = editionOf(input)
+      if (edition.kind === 'preview') return { bytes: await writeDocx(document, options) }
+      if (edition.kind !== 'adopted')
         return {
-          bytes: await writeAdoptedDocx({ frozen, adoption: edition.adoption }, doc, document, options),
+          bytes: await writePlanDocx(input, doc, document, options, input.frozen ? undefined : fields),
         }
-      }
-    },
+      const frozen = input.frozen ?? frozenPlanOf(doc)
+      return { bytes: await writeAdoptedDocx({ frozen, adoption: edition.adoption }, doc, document, options) }
+    }
   },
-  xlsx: {
-    omits: prose,
-    load: async () => {
-      const { writeXlsx } = await import('./xlsx.ts')
-      return async ({ plan, adoption, sheets }, { locale }) => ({
-        bytes: await writeXlsx(plan, adoption, sheets, locale),
-      })
-    },
+  xlsx: async () => {
+    const { writeXlsx } = await import('./xlsx.ts')
+    return async ({ plan, adoption, sheets }, { locale }) => ({
+      bytes: await writeXlsx(plan, adoption, sheets, locale),
+    })
   },
-  ics: {
-    omits: prose,
-    load: async () => {
-      const { writeIcs } = await import('./calendar/ics.ts')
-      return ({ plan, id, now, adoption }, { year, locale }) => {
-        const range = planRange(plan, year)
-        if (range === null) throw new YearRequiredError('the plan names no year')
-        return writeIcs(plan, range, id, now, adoption, locale)
-      }
-    },
+  ics: async () => {
+    const { writeIcs } = await import('./calendar/ics.ts')
+    return ({ plan, id, now, adoption }, { year, locale }) => {
+      const range = planRange(plan, year)
+      if (range === null) throw new YearRequiredError('the plan names no year')
+      return writeIcs(plan, range, id, now, adoption, locale)
+    }
   },
-  csv: {
-    omits: prose,
-    load: () => (input) => ({ text: writeCsv(input.plan, input.adoption) }),
-  },
-  md: { omits: unprintedCorrections, load: () => (input) => writeMarkdown(input.document, input.files) },
-  html: {
-    omits: unprintedCorrections,
-    load: () => (input) => writeHtml(input.document, { footer: input.footer }, input.files),
-  },
-  json: {
-    omits: () => [],
-    load: () => (input) => writeJson(input.doc, input.frozen?.plan, input.adoption, input.files),
-  },
+  csv: () => (input) => ({ text: writeCsv(input.plan, input.adoption) }),
+  md: () => (input) => writeMarkdown(input.document, input.files),
+  html: () => (input) => writeHtml(input.document, { footer: input.footer }, input.files),
+  json: () => (input) => writeJson(input.doc, input.frozen?.plan, input.adoption, input.files),
 }
 
 /** Loads a format's library; exported so that a page can fetch it before going offline. */
-export const loadWriter = async (format: ExportFormat): Promise<Writer> => FORMATS[format].load()
-
-const HAS_PAGES: ReadonlySet<ExportFormat> = new Set(['docx', 'html'])
-const EMBEDS_IMAGES: ReadonlySet<ExportFormat> = new Set(['docx', 'md', 'html', 'json'])
+export const loadWriter = async (format: ExportFormat): Promise<Writer> => WRITERS[format]()
 
 async function loadImages({ loadFile }: ExportSource, hashes: readonly FileHash[]): Promise<FileContents> {
   const files = new Map<FileHash, FileContent>()
@@ -189,7 +167,7 @@ export async function exportPlan(
   const write = await loadWriter(format)
   const render = () => {
     const rendered = source.frozen ?? renderPlan(source.doc, options.fields)
-    const hasImages = EMBEDS_IMAGES.has(format) && !options.report
+    const hasImages = HAS_TEXT.has(format) && !options.report
     return { ...rendered, images: hasImages ? imageFiles(rendered.document.blocks) : [] }
   }
   const first = render()
@@ -216,7 +194,7 @@ export async function exportPlan(
     ? printEdition(document, editionOf(source), options.locale)
     : { document: withAdoption(document, source.adoption, options.locale), footer: '', suffix: '' }
   const output = await write({ ...source, ...printed, typed, annex, plan: costed, files }, options)
-  const losses = new Set([...FORMATS[format].omits(rendered), ...(output.losses ?? [])])
+  const losses = new Set([...omittedBy(format, rendered), ...(output.losses ?? [])])
   if (format === 'docx' && hasWideTable(document)) losses.add('wide-tables')
   if (images.some((hash) => !files.has(hash))) losses.add('missing-images')
   const threads = source.discussion?.threads ?? []

@@ -10,7 +10,7 @@ import { withSourceOffsets } from '#shared/reading/reader/lines.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import type { Adoption } from './adoption.ts'
 import { exportedBody, exportedFront } from './exportedText.ts'
-import type { WrittenText } from './formatLoss.ts'
+import type { WrittenText } from './losses.ts'
 
 /**
  * Writes the stored text, not the rendered one, so that automatic numbers and corrections are still editable after

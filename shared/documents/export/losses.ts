@@ -1,9 +1,10 @@
 import type { Plan } from '#shared/plan/plan.ts'
-import type { FormatLoss } from './formatLoss.ts'
 
 /** Something in a plan that an exported file does not carry. */
 export type ExportLoss =
-  | FormatLoss
+  | 'alignment'
+  | 'merged-cells'
+  | 'nested-blocks'
   | 'prose'
   | 'comments'
   | 'internal-comments'
@@ -13,6 +14,8 @@ export type ExportLoss =
   | 'no-entries'
   | 'missing-images'
   | 'wide-tables'
+
+export type WrittenText = { text: string; losses: ExportLoss[] }
 
 /** Shown by both the page and the command line. */
 export const LOSS_MESSAGES: Record<Plan['lang'], Record<ExportLoss, string>> = {

@@ -12,8 +12,9 @@ import type {
   TableCell,
   TextBlock,
 } from '#shared/reading/render/tree.ts'
+import { walk } from '#shared/reading/render/walk.ts'
 import { printable } from './characters.ts'
-import { formatLosses, type WrittenText } from './formatLoss.ts'
+import type { ExportLoss, WrittenText } from './losses.ts'
 import { markTags, wrapInTags } from './html.ts'
 import { blocksToText, hangingIndent, rowFields } from './text.ts'
 
@@ -115,11 +116,24 @@ function writeBlocks(blocks: readonly RenderedBlock[]): string {
   return parts.join('\n\n')
 }
 
+/** What the blocks use and Markdown cannot express. */
+function lossesOf(blocks: readonly RenderedBlock[]): ExportLoss[] {
+  const all = [...walk(blocks)]
+  const cells = all.flatMap((block) => (block.type === 'table' ? block.rows.flat() : []))
+  const losses: ExportLoss[] = []
+  if (all.some((block) => 'align' in block && ((block.align ?? 'left') !== 'left' || 'indent' in block)))
+    losses.push('alignment')
+  if (cells.some(({ rowSpan, columnSpan }) => rowSpan > 1 || columnSpan > 1)) losses.push('merged-cells')
+  if (cells.some((cell) => cell.blocks.some(({ type }) => type === 'list' || type === 'table')))
+    losses.push('nested-blocks')
+  return losses
+}
+
 /** GitHub Flavored Markdown. */
 export const writeMarkdown = (
   { blocks, ...document }: RenderedDocument,
   files: FileContents = new Map(),
 ): WrittenText => ({
   text: `${writeBlocks([...Object.values(mastheadOf(document)).map((line) => paragraph(line)), ...blocks])}\n${imageDefinitions(files)}`,
-  losses: formatLosses(blocks, ['alignment', 'merged-cells', 'nested-blocks']),
+  losses: lossesOf(blocks),
 })

@@ -5,7 +5,6 @@ import { noteLine, PRINTED_SUMS } from '#shared/reading/budget/words.ts'
 import { sumsByCurrency } from '#shared/reading/reader/sums.ts'
 import { currencyKey } from '#shared/reading/reader/values.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
-import { costRows } from '#shared/reading/table/costRows.ts'
 import { boundNote, costNote, PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
 import { excessOf, type TaskTable } from '#shared/reading/table/table.ts'
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'
@@ -51,7 +50,7 @@ export function sumLines(
 function costLines(table: TaskTable): TaskSheetLine[] {
   const { lang, rows, costs } = table
   if (costs.length === 0) return []
-  const lines = costRows(table).map(({ sum }, at): TaskSheetLine => ({
+  const lines = costs.map((sum, at): TaskSheetLine => ({
     number: rows.length + at + 1,
     title: sum.title,
     budget: ceilingOf(sum.amount),

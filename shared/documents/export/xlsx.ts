@@ -200,12 +200,6 @@ function tableSheet(table: SheetTable): SheetWithSums {
   }
 }
 
-export const writeTableXlsx = (
-  report: Omit<SheetTable, 'widths'>,
-  widths: readonly number[],
-  lang: Plan['lang'],
-): Promise<Uint8Array> => writeWorkbook([tableSheet({ ...report, widths })], lang)
-
 export const writeTablesXlsx = (tables: SheetTable[], lang: Plan['lang']): Promise<Uint8Array> =>
   writeWorkbook(tables.map(tableSheet), lang)
 
