@@ -1,11 +1,10 @@
 /** The text as the projector shows it: one section at a time, with the open comments on their words. */
 import type { ExportThread } from '#shared/documents/export/comments.ts'
-import { isBlankParagraph } from '#shared/documents/export/pages.ts'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
 import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { ANNEX_IDS } from '#shared/reading/render/annex.ts'
 import type { RenderedBlock, RenderedRun, TextBlock } from '#shared/reading/render/tree.ts'
-import { runsText } from '#shared/reading/render/walk.ts'
+import { isBlankParagraph, runsText } from '#shared/reading/render/walk.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import { drawnEdits } from '#shared/text/suggestion.ts'
 

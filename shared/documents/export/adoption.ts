@@ -8,6 +8,7 @@ import { checkCodeOf } from '#shared/record/adoption/code.ts'
 import type { MeetingCorrection } from '#shared/record/adoption/corrections.ts'
 import { correctionLines, oneLine } from '#shared/record/adoption/explainCorrections.ts'
 import { type Round, wasAdopted } from '#shared/record/adoption/rounds.ts'
+import { isTitleBlock } from '#shared/reading/render/walk.ts'
 
 /** The meeting that adopts a plan. `date` is an ISO date. */
 export type AdoptingMeeting = {
@@ -80,9 +81,8 @@ export const closingNotes = (lines: readonly string[]): TextBlock[] =>
 
 /** The index of the block after the title; 0 if there is no title. */
 export function underTitle({ blocks }: RenderedDocument): number {
-  const isTitle = blocks.map((block) => block.type === 'heading' && block.level === 0)
-  let index = isTitle.indexOf(true) + 1
-  while (isTitle[index]) index += 1
+  let index = blocks.findIndex(isTitleBlock) + 1
+  while (isTitleBlock(blocks[index])) index += 1
   return index
 }
 

@@ -4,8 +4,8 @@ import { DRAFT_MARKS } from '#shared/plan/files/draftMark.ts'
 import { formatDate } from '#shared/plan/calendar/formatDate.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { paragraph } from '#shared/reading/render/build.ts'
-import type { RenderedBlock, RenderedDocument, TextBlock } from '#shared/reading/render/tree.ts'
-import { blockText } from '#shared/reading/render/walk.ts'
+import type { RenderedDocument } from '#shared/reading/render/tree.ts'
+import { blockText, isTitleBlock } from '#shared/reading/render/walk.ts'
 import { correctionLines } from '#shared/record/adoption/explainCorrections.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
@@ -73,16 +73,13 @@ const TITLE_WIDTH = 20
 /** The author has said already that this is a draft. */
 const OWN_MARK = /[（(](?:草案|初稿|(?:[征徵]求意[见見]|[讨討][论論]|送[审審]|[审審][议議])稿|draft)[）)]/iu
 
-const isTitle = (block: RenderedBlock | undefined): block is TextBlock =>
-  block?.type === 'heading' && block.level === 0
-
 /** The mark is the title's `note`, so that it is generated text to a Word review. */
 function withDraftMark(document: RenderedDocument): RenderedDocument {
   const { blocks, lang } = document
   const mark = DRAFT_MARKS[lang]
   const index = underTitle(document) - 1
   const title = blocks[index]
-  if (!isTitle(title)) return { ...document, blocks: [paragraph(mark.trim(), 'center'), ...blocks] }
+  if (!isTitleBlock(title)) return { ...document, blocks: [paragraph(mark.trim(), 'center'), ...blocks] }
   const next = blocks[index + 1]
   const below = next && 'runs' in next ? blockText(next).trim() : ''
   if (OWN_MARK.test(blockText(title)) || OWN_MARK.exec(below)?.[0] === below) return document

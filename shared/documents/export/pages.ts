@@ -6,7 +6,7 @@ import { isAnnexTable } from '#shared/reading/render/annex.ts'
 import { type LaidOut, laidOut } from '#shared/reading/render/layout.ts'
 import { noticePartsByIndex } from '#shared/reading/render/parts.ts'
 import type { RenderedBlock, RenderedTable, TableCell } from '#shared/reading/render/tree.ts'
-import { blockText, mayStartPage, walk } from '#shared/reading/render/walk.ts'
+import { blockText, isBlankParagraph, mayStartPage, walk } from '#shared/reading/render/walk.ts'
 import { withAnnexType } from './annexLayout.ts'
 import { annexShares } from './annexWidths.ts'
 import { textWidth } from './characters.ts'
@@ -40,9 +40,6 @@ export function columnShares(
 
 const pageOf = (block: RenderedBlock): Orientation | undefined =>
   mayStartPage(block) ? block.page : undefined
-
-export const isBlankParagraph = (block: RenderedBlock): boolean =>
-  block.type === 'paragraph' && blockText(block).trim() === ''
 
 /** An attachment starts a page even without a break. There is always at least one section. */
 export function pageSectionsOf(

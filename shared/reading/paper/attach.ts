@@ -6,7 +6,7 @@ import { ANNEX_COLUMNS, ANNEX_IDS } from '../render/annex.ts'
 import { paragraph } from '../render/build.ts'
 import { noticePartsByIndex } from '../render/parts.ts'
 import type { RenderedBlock, RenderedTable, TextBlock } from '../render/tree.ts'
-import { blockText, runsText, sliceRuns } from '../render/walk.ts'
+import { blockText, isBlankParagraph, isTitleBlock, runsText, sliceRuns } from '../render/walk.ts'
 import { PRINTED_WORDS } from '../table/printedRows.ts'
 
 /** 附件, 附件2 or 附件：经费预算表, where it heads an attachment. */
@@ -23,9 +23,7 @@ const textAt = (blocks: readonly RenderedBlock[], at: number): string => {
   return block && 'runs' in block ? blockText(block) : ''
 }
 
-const isTitle = (block: RenderedBlock): boolean => block.type === 'heading' && block.level === 0
-const isFilled = (block: RenderedBlock): boolean =>
-  block.type !== 'paragraph' || blockText(block).trim() !== ''
+const isFilled = (block: RenderedBlock): boolean => !isBlankParagraph(block)
 
 /** The attachments that the text holds. A label on its first line makes the plan itself another paper's attachment. */
 function attachmentsIn(blocks: readonly RenderedBlock[], parts: Parts): Attachment[] {
@@ -34,7 +32,7 @@ function attachmentsIn(blocks: readonly RenderedBlock[], parts: Parts): Attachme
     const head = HEAD.exec(textAt(blocks, at))
     if (head === null || at === first || (parts.get(at) ?? 'label') !== 'label') return []
     const below = blocks.findIndex((block, index) => index > at && isFilled(block))
-    const hasTitle = parts.get(below) === 'annexTitle' || blocks.slice(below, below + 1).some(isTitle)
+    const hasTitle = parts.get(below) === 'annexTitle' || blocks.slice(below, below + 1).some(isTitleBlock)
     const name = head.input.slice(head[0].length) || (hasTitle ? textAt(blocks, below) : '')
     return { at, number: head[1] ? numeralValue(head[1]) : null, name: name.trim() }
   })
@@ -62,7 +60,7 @@ const noteLine = (text: string): TextBlock => ({ ...paragraph(text), id: ANNEX_I
 function endOfBody(blocks: readonly RenderedBlock[], attachments: readonly Attachment[]): number {
   const end = attachments[0]?.at ?? blocks.length
   // The signature of a cover letter is above the plan's title.
-  const title = blocks.slice(0, end).findLastIndex(isTitle)
+  const title = blocks.slice(0, end).findLastIndex(isTitleBlock)
   const signature = blocks.findIndex((block, at) => at > title && at < end && block.type === 'signature')
   return blocks.slice(0, signature < 0 ? end : signature).findLastIndex(isFilled) + 1
 }

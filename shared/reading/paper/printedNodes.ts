@@ -4,9 +4,10 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
+import type { TextEdit } from '#shared/text/punctuation.ts'
 import type { BudgetEntry } from '../budget/total.ts'
 import { fieldLinesBelow } from '../reader/entries.ts'
-import { budgetText, isFormula, printedEdits, type PrintedTextEdit } from '../render/printedFields.ts'
+import { budgetText, isFormula, printedEdits } from '../render/printedFields.ts'
 
 const isList = ({ type }: NodeJson): boolean => type === NODES.bulletList || type === NODES.orderedList
 
@@ -27,7 +28,7 @@ function blockParagraphs(node: NodeJson): NodeJson[][] {
 const textOf = ({ type, text = '' }: NodeJson): string => (type === NODES.hardBreak ? '\n' : text)
 
 /** New words take the format of the first that they replace. */
-function edited(content: readonly NodeJson[], edits: readonly PrintedTextEdit[]): NodeJson[] {
+function edited(content: readonly NodeJson[], edits: readonly TextEdit[]): NodeJson[] {
   let end = 0
   return content.map((node) => {
     const [from, written] = [end, textOf(node)]
@@ -51,7 +52,7 @@ export function paragraphEdits(
   entries: ReadonlyMap<BlockId, BudgetEntry[]>,
   placement: FieldPlacement,
   lang: Plan['lang'],
-): Map<number, PrintedTextEdit[]> {
+): Map<number, TextEdit[]> {
   const rows = Map.groupBy(blocks, ({ cell }) => cell && `${cell.table} ${cell.row}`)
   const fieldLines = new Map(
     blocks.flatMap(({ id }, index) => {
@@ -60,7 +61,7 @@ export function paragraphEdits(
     }),
   )
   // An entry's fields may stand on the lines below it, which stay in the text, or in other cells of its row.
-  const editsOf = (block: Block): PrintedTextEdit[] => {
+  const editsOf = (block: Block): TextEdit[] => {
     const { id, text, cell } = block
     const above = fieldLines.get(block)
     if (above) return printedEdits(block, above, 'inline', lang)
@@ -70,7 +71,7 @@ export function paragraphEdits(
     return [{ from: 0, to: text.length, text: budgetText(text, beside ?? [], lang) }]
   }
   const places = new Map(nodes.flatMap(paragraphsIn).map((paragraph, place) => [paragraph, place]))
-  const found = new Map<number, PrintedTextEdit[]>()
+  const found = new Map<number, TextEdit[]>()
   for (const [index, paragraphs] of nodes.flatMap(blockParagraphs).entries()) {
     const block = blocks[index]
     const edits = block ? editsOf(block) : []
@@ -97,7 +98,7 @@ export function paragraphEdits(
 /** Returns `nodes` itself if everything is printed as typed. */
 export function printedNodes(
   nodes: readonly NodeJson[],
-  edits: ReadonlyMap<number, readonly PrintedTextEdit[]>,
+  edits: ReadonlyMap<number, readonly TextEdit[]>,
 ): readonly NodeJson[] {
   const replaced = new Map<NodeJson, NodeJson>()
   for (const [place, paragraph] of nodes.flatMap(paragraphsIn).entries()) {

@@ -16,7 +16,7 @@ import { correctionNote } from '../render/notes.ts'
 import { entriesByBlock } from '../render/printedFields.ts'
 import { signatureLines } from '../render/signatures.ts'
 import { RENDER_VERSION, type RenderedBlock, type RenderedDocument } from '../render/tree.ts'
-import { blockText, mayStartPage } from '../render/walk.ts'
+import { isBlankParagraph, mayStartPage } from '../render/walk.ts'
 import { taskTableOf } from '../table/table.ts'
 import { annexTable } from './annexTable.ts'
 import { withAnnex } from './attach.ts'
@@ -75,8 +75,7 @@ function renderBody(nodes: readonly NodeJson[], contexts: readonly RenderContext
     ),
   )
   // Trailing empty lines could add a blank page.
-  const end = body.findLastIndex((block) => block.type !== 'paragraph' || blockText(block).trim() !== '') + 1
-  return body.slice(0, end)
+  return body.slice(0, body.findLastIndex((block) => !isBlankParagraph(block)) + 1)
 }
 
 /** A plan's paper, with the typed plan that was read on the way. */

@@ -1,7 +1,4 @@
-/**
- * Identifies the parts of a plan's annex. They are ordinary rendered blocks that differ only by their ids, so earlier
- * releases can show and verify them.
- */
+/** Identifies the parts of a plan's annex. They are ordinary rendered blocks that differ only by their ids. */
 import { z } from 'zod'
 import { BlockId } from '#shared/plan/ids.ts'
 import type { RenderedBlock, RenderedDocument, RenderedTable } from './tree.ts'
@@ -45,9 +42,6 @@ export function isCompactAnnex({ rows }: RenderedTable): boolean {
   const first = rows[0]?.[0]?.blocks[0]
   return first?.type === 'paragraph' && first.id === COMPACT_ANNEX_ID
 }
-
-export const isAnnexBlock = (block: RenderedBlock): boolean =>
-  'runs' in block ? Object.values(ANNEX_IDS).some((id) => id === block.id) : isAnnexTable(block)
 
 /** A printed document. `typed` is its text with all fields and without an annex, if that differs. */
 export type PrintedDocument = { document: RenderedDocument; typed?: RenderedBlock[] | undefined }

@@ -2,14 +2,13 @@ import { type NoticeLine, type NoticePart, noticeParts } from '../reader/frontMa
 import { ANNEX_IDS } from './annex.ts'
 import type { LaidOut } from './layout.ts'
 import type { TextBlock } from './tree.ts'
-import { blockText, mayStartPage } from './walk.ts'
+import { blockText, isTitleBlock, mayStartPage } from './walk.ts'
 
 function lineOf(block: LaidOut): NoticeLine {
   const startsPage = mayStartPage(block) && block.page !== undefined
   // A form has laid out its own lines.
   if (!('runs' in block) || block.layout) return { kind: 'other', text: '', startsPage }
-  const isTitle = block.type === 'heading' && block.level === 0
-  const kind = isTitle ? 'title' : block.type === 'signature' ? 'signature' : 'text'
+  const kind = isTitleBlock(block) ? 'title' : block.type === 'signature' ? 'signature' : 'text'
   return { kind, text: blockText(block), startsPage }
 }
 

@@ -10,6 +10,7 @@ import {
 } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
+import type { TextEdit } from '#shared/text/punctuation.ts'
 import { type LiveBlock, withoutStruck } from '../reader/text.ts'
 import { parseMoney } from '../reader/values.ts'
 import { quantitiesIn } from '../reader/entries.ts'
@@ -17,8 +18,6 @@ import { type PrintedBudget, printedBudget } from './budgetWords.ts'
 import { showAmount } from './notes.ts'
 
 type Entry = Goal | MonthlyItem
-/** Replaces a range of a block's text as written. */
-export type PrintedTextEdit = { from: number; to: number; text: string }
 
 /** The entries that have a row in the annex. Those in a review of past work have none. */
 export function entriesByBlock({ goals, monthly, review }: Plan): Map<BlockId, Entry[]> {
@@ -84,7 +83,7 @@ function omittedFields(
 }
 
 /** The reader does not see struck text, so edits are found without it and then moved. */
-function editsOf(block: Block, find: (live: LiveBlock) => PrintedTextEdit[]): PrintedTextEdit[] {
+function editsOf(block: Block, find: (live: LiveBlock) => TextEdit[]): TextEdit[] {
   const [live = block]: LiveBlock[] = withoutStruck([block])
   const { offsets } = live
   return find(live).map(({ from, to, text }) => ({
@@ -133,7 +132,7 @@ export function printedEdits(
   entries: readonly Entry[],
   placement: FieldPlacement,
   lang: Plan['lang'],
-): PrintedTextEdit[] {
+): TextEdit[] {
   if (entries.length === 0) return []
   return editsOf(block, (live) => {
     const { text } = live

@@ -34,6 +34,12 @@ export function sliceRuns(runs: readonly RenderedRun[], from: number, to: number
 /** A block as printed: number, text and note. */
 export const blockText = ({ number, runs, note }: TextBlock): string => `${number}${runsText(runs)}${note}`
 
+export const isTitleBlock = (block: RenderedBlock | undefined): block is TextBlock & { level: 0 } =>
+  block?.type === 'heading' && block.level === 0
+
+export const isBlankParagraph = (block: RenderedBlock): boolean =>
+  block.type === 'paragraph' && blockText(block).trim() === ''
+
 /** The files that the blocks show, each once, in order. */
 export const imageFiles = (blocks: readonly RenderedBlock[]): FileHash[] => [
   ...new Set([...walk(blocks)].flatMap((block) => (block.type === 'image' ? block.file : []))),

@@ -4,7 +4,7 @@ import { blocksToText } from '#shared/documents/export/text.ts'
 import type { FieldPlacement } from '#shared/plan/blocks/block.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { asTyped, isAnnexBlock } from '#shared/reading/render/annex.ts'
+import { asTyped } from '#shared/reading/render/annex.ts'
 import { noticePartsByIndex } from '#shared/reading/render/parts.ts'
 import { annexedRanges, entriesByBlock } from '#shared/reading/render/printedFields.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
@@ -57,7 +57,6 @@ test('the rendering names the annex’s blocks, rows and columns, and keeps the 
   doc.getMap(FRONT).set('fields', 'annex')
   const rendered = renderPlan(doc)
   expect(asTyped(rendered)).toEqual(released.document)
-  expect(rendered.document.blocks.filter(isAnnexBlock)).toHaveLength(4)
   expect(rendered.annex?.columns).toEqual(['number', 'title', 'time', 'owners', 'budget', 'notes'])
   expect(rendered.annex?.rows[1]).toEqual({ block: rendered.plan.goals[0]?.block, kind: 'goal', index: 0 })
 })
