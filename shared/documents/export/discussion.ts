@@ -50,11 +50,9 @@ export type ConsultationReport = {
   entries: ConsultationReportEntry[]
 }
 
-export function quoteExcerpt(text: string): string {
+export function quoteExcerpt(text: string, length = MAX_EXCERPT_LENGTH): string {
   const characters = Array.from(text)
-  return characters.length > MAX_EXCERPT_LENGTH
-    ? `${characters.slice(0, MAX_EXCERPT_LENGTH).join('')}…`
-    : text
+  return characters.length > length ? `${characters.slice(0, length).join('')}…` : text
 }
 
 type Lang = RenderedDocument['lang']

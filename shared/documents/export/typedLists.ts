@@ -6,6 +6,7 @@ import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { listKey, listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'
 import { runsText } from '#shared/reading/render/walk.ts'
+import { addTo } from '#shared/text/merge/node.ts'
 import { markerWidth } from './characters.ts'
 
 /** In em: where a line's words start, and how far its marker hangs to the left of them. */
@@ -27,10 +28,7 @@ export function typedLines(blocks: readonly RenderedBlock[]): Map<RenderedBlock,
   for (const block of blocks) {
     if (block.type === 'heading' || block.type === 'monthHeading') section++
     if (block.type !== 'paragraph' && block.type !== 'goal' && block.type !== 'monthlyItem') continue
-    const key = listOf(block) ? `${section} ${listOf(block)}` : block
-    const list = lists.get(key) ?? []
-    list.push(block)
-    lists.set(key, list)
+    addTo(lists, listOf(block) ? `${section} ${listOf(block)}` : block, block)
   }
   const typed = [...lists.values()].filter((list) => list.some(({ number }) => number === ''))
   return new Map(

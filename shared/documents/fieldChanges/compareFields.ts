@@ -14,6 +14,10 @@ const NAME_LENGTH = 40
 type Entry = Goal | MonthlyItem
 /** One goal or item in two versions; null where it does not exist. */
 type Pair = { before: Entry | null; after: Entry | null }
+/** A block in two versions, without the differences of its words. */
+type BlockVersions =
+  | Exclude<BlockDifference, { kind: 'changed' }>
+  | { kind: 'changed'; before: Block; after: Block }
 export type ChangedField =
   | 'figure'
   | 'deadline'
@@ -65,11 +69,7 @@ function changesOf(pair: Pair, { valuesOf }: FieldComparison): FieldChange[] {
 }
 
 /** Returns a lookup of a block's entries, each paired with its earlier version. */
-function pairEntries(
-  before: Entry[],
-  after: Entry[],
-  lang: Plan['lang'],
-): (change: BlockDifference) => Pair[] {
+function pairEntries(before: Entry[], after: Entry[], lang: Plan['lang']): (change: BlockVersions) => Pair[] {
   const [old, now] = [before, after].map((entries) => Map.groupBy(entries, ({ block }) => block))
   const rowOf = (entry: Entry) => ({ entry, cells: cellsOf(entry, lang) })
   return (change) => {
@@ -92,7 +92,7 @@ export function compareFields(
   before: Plan,
   after: Plan,
   comparison: FieldComparison,
-): (change: BlockDifference) => FieldChange[] {
+): (change: BlockVersions) => FieldChange[] {
   const { lang, withNew = false } = comparison
   const headingMonths = ({ months = [] }: Block): string => formatMonths(months, null, lang)
   const goalsOf = pairEntries(before.goals, after.goals, lang)

@@ -1,7 +1,6 @@
 /** Reads today's plan with a few blocks in another version, so that their month, row and currency still count. */
 import type * as Y from 'yjs'
 import type { Block } from '#shared/plan/blocks/block.ts'
-import type { BlockDifference } from '#shared/plan/compare/difference.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
@@ -92,15 +91,7 @@ export function fieldChangesOfPatch(
   const fields = wanted.flatMap((after) => {
     const before = earlier.get(after.id) ?? after
     if (before === after && !reread.has(after.id)) return []
-    const change: BlockDifference = {
-      kind: 'changed',
-      before,
-      after,
-      pieces: [],
-      moved: false,
-      reshaped: false,
-    }
-    return fieldsOf(change)
+    return fieldsOf({ kind: 'changed', before, after })
   })
   const ids = new Set([...leavesOf(patch.from, patch.cell).map(({ id }) => id), ...(patch.move ?? [])])
   const own = [...plan.goals, ...plan.monthly].filter(({ block }) => ids.has(block))

@@ -1,4 +1,4 @@
-import type { ConsultationReportEntry } from '../export/discussion.ts'
+import { quoteExcerpt, type ConsultationReportEntry } from '../export/discussion.ts'
 import type { Facts } from './facts.ts'
 import { inLanguages } from './words.ts'
 
@@ -13,10 +13,8 @@ const sentences = (text: string, stop: string): string =>
 const MAX_QUOTE_LENGTH = 24
 
 /** The start of the quoted words; the 采纳情况表 has the rest. A comment on the whole text has none. */
-function opening(quote: string): string {
-  const characters = Array.from(quote.replace(/[,，。;；:：]+$/u, '').replaceAll('\n', ' '))
-  return characters.slice(0, MAX_QUOTE_LENGTH).join('') + (characters.length > MAX_QUOTE_LENGTH ? '…' : '')
-}
+const opening = (quote: string): string =>
+  quoteExcerpt(quote.replace(/[,，。;；:：]+$/u, '').replaceAll('\n', ' '), MAX_QUOTE_LENGTH)
 
 const chineseTitle = (name: string, meeting: string, minutes: string): string[][] =>
   name.endsWith(meeting)

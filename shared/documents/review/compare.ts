@@ -4,6 +4,7 @@ import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { at, type Node, ownText } from '#shared/text/merge/node.ts'
 import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 import { NODES } from '#shared/text/schema.ts'
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import {
   alignTexts,
   changedRanges,
@@ -186,15 +187,8 @@ export class ReviewComparison {
   private deleteBlocks(scope: Scope, gap: UnpairedRange): void {
     const { path, nodes, printed } = scope
     const lines = printed.slice(...gap.before)
-    const runs: Printed[][] = []
     for (const [place, line] of lines.entries()) {
-      const run = runs.at(-1)
-      if (line.index >= 0) {
-        if (run?.at(-1)?.index === line.index - 1) run.push(line)
-        else runs.push([line])
-        continue
-      }
-      if (withoutDraftMark(line.text) === '') continue
+      if (line.index >= 0 || withoutDraftMark(line.text) === '') continue
       // A month heading disappears with its last item.
       const near = nearest(scope, gap.before[0] + place)
       const months = near?.attrs['months']
@@ -205,8 +199,9 @@ export class ReviewComparison {
       )
         this.manual.push({ near, before: line.text, after: '', authors: this.authorsOf([], line.text) })
     }
-    for (const run of runs) {
-      const from = at(run, 0).index
+    const own = lines.filter(({ index }) => index >= 0)
+    for (const run of splitRuns(own, (next, last) => next.index === last.index + 1)) {
+      const from = run[0].index
       // A cell must keep one paragraph.
       const rest = run.length === nodes.length && path.length > 0 ? [nodeWithText(at(nodes, 0), '')] : []
       const authors = this.authorsOf([], wordCellText({ blocks: run }))

@@ -83,27 +83,21 @@ const additions = (place: DocumentRegion, texts: readonly string[]): DifferingPa
     .filter(Boolean)
     .map((found) => ({ place, adopted: '', found }))
 
-const textWhere = (paragraph: WordParagraph, isWanted: typeof isTrackedDeletion): string =>
-  textPieces(paragraph)
-    .filter(isWanted)
-    .map(({ text }) => text)
-    .join('')
-
 /** Words in the body that are not among its lines, and that a reader sees or can switch on. */
 function besideText({ paragraphs }: WordBodyTree): DifferingPassage[] {
+  const textsWhere = (isWanted: typeof isTrackedDeletion): string[] =>
+    paragraphs.map((one) =>
+      textPieces(one)
+        .filter(isWanted)
+        .map(({ text }) => text)
+        .join(''),
+    )
+  const hidden = textsWhere(({ omitted }) => omitted === 'hidden')
+  const boxed = paragraphs.filter(({ isBoxed }) => isBoxed).map((one) => wordParagraphText(one))
   return [
-    ...additions(
-      'tracked',
-      paragraphs.map((one) => textWhere(one, isTrackedDeletion)),
-    ),
-    ...additions(
-      'hidden',
-      paragraphs.map((one) => textWhere(one, ({ omitted }) => omitted === 'hidden')),
-    ),
-    ...additions(
-      'textbox',
-      paragraphs.filter(({ isBoxed }) => isBoxed).map((one) => wordParagraphText(one)),
-    ),
+    ...additions('tracked', textsWhere(isTrackedDeletion)),
+    ...additions('hidden', hidden),
+    ...additions('textbox', boxed),
   ]
 }
 

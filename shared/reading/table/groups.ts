@@ -1,6 +1,7 @@
 /** The task table's rows by month, owner or section. A row may be in several groups, but counts in only one. */
 import type { Amount, Section } from '#shared/plan/plan.ts'
 import type { TermMonth } from '#shared/plan/calendar/term.ts'
+import { addTo } from '#shared/text/merge/node.ts'
 import { sumsByCurrency } from '../reader/sums.ts'
 import { fullerNames } from './shortNames.ts'
 import type { TaskRow, TaskTable } from './table.ts'
@@ -69,11 +70,7 @@ function byMonth({ rows, term, period }: TaskTable): Bucket[] {
 
 function byOwner({ rows, lang }: TaskTable, people: readonly string[]): Bucket[] {
   const owned = new Map<string, TaskRow[]>(people.map((name) => [name, []]))
-  for (const row of rows)
-    for (const name of new Set(row.entry.owners)) {
-      if (!owned.has(name)) owned.set(name, [])
-      owned.get(name)?.push(row)
-    }
+  for (const row of rows) for (const name of new Set(row.entry.owners)) addTo(owned, name, row)
   const { compare } = new Intl.Collator(lang)
   const names = [...owned.keys()].sort(compare)
   const fullerOf = fullerNames(names)

@@ -1,5 +1,6 @@
 /** Which owners' names may be short for others. */
 import { MAX_NAME_LENGTH } from '#shared/plan/validation/limits.ts'
+import { addTo } from '#shared/text/merge/node.ts'
 import { toSimplified } from '../reader/text.ts'
 
 /** What colleagues put around a surname or a given name. */
@@ -39,11 +40,7 @@ function keysOf({ written }: Name): Set<string> {
 export function fullerNames(names: readonly string[]): Map<string, Set<string>> {
   const parsed = names.map(parseName)
   const index = new Map<string, Name[]>()
-  for (const name of parsed)
-    for (const key of keysOf(name)) {
-      if (!index.has(key)) index.set(key, [])
-      index.get(key)?.push(name)
-    }
+  for (const name of parsed) for (const key of keysOf(name)) addTo(index, key, name)
   const candidatesOf = ({ short, isHan }: Name): Name[] => {
     const lists = (isHan ? [joined(short)] : wordsOf(short)).map((key) => index.get(key) ?? [])
     return lists.toSorted((a, b) => a.length - b.length)[0] ?? []

@@ -7,6 +7,7 @@ import {
   TextRun,
 } from 'docx'
 import type { RenderedDocument, TextBlock } from '#shared/reading/render/tree.ts'
+import { addTo } from '#shared/text/merge/node.ts'
 import { printable } from '../characters.ts'
 import type { ExportThread, TextPosition } from '../comments.ts'
 import { LABELS } from '../labels.ts'
@@ -36,12 +37,6 @@ export function wordComments(
   }
   const comments: ICommentOptions[] = []
   const markers = new Map<TextBlock, RunInsertion[]>()
-  const mark = (
-    { block, offset }: { block: TextBlock; offset: number },
-    children: RunInsertion['children'],
-  ): void => {
-    markers.set(block, [...(markers.get(block) ?? []), { offset, children }])
-  }
   const [top] = paragraphs
   if (top === undefined) return { comments, markers }
   for (const thread of threads) {
@@ -64,8 +59,9 @@ export function wordComments(
         resolved: thread.resolved,
         children: lines.map((line) => new Paragraph({ style: 'CommentText', children: textRuns(line) })),
       })
-      mark(from, [new CommentRangeStart(id)])
-      mark(to, [new CommentRangeEnd(id), new TextRun({ children: [new CommentReference(id)] })])
+      addTo(markers, from.block, { offset: from.offset, children: [new CommentRangeStart(id)] })
+      const reference = new TextRun({ children: [new CommentReference(id)] })
+      addTo(markers, to.block, { offset: to.offset, children: [new CommentRangeEnd(id), reference] })
     }
   }
   return { comments, markers }
