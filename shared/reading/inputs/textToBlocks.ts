@@ -1,4 +1,4 @@
-/** Turns text into blocks. Pasting needs only this, without the file readers of readFile.ts. */
+/** Turns text into blocks. Pasting needs only this, without the file readers of formats/readInput.ts. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { layoutFields } from '#shared/plan/blocks/layout.ts'

@@ -1,7 +1,7 @@
 import { strToU8, zipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { wordCellText, WordBody } from '#shared/documents/review/wordBody.ts'
-import { textOfFile } from '#shared/reading/inputs/readFile.ts'
+import { textOfFile } from '#shared/reading/inputs/docx/docx.ts'
 
 const run = (text: string): string => `<r><t>${text}</t></r>`
 const p = (content: string, properties = ''): string => `<p><pPr>${properties}</pPr>${content}</p>`

@@ -1,13 +1,13 @@
 import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
-import { type DecodeAs, startsWith, type Unreadable, refusalOf } from '../decode.ts'
-import { PAGE_NUMBER } from '../exportMarks.ts'
+import type { FileText } from '#shared/reading/inputs/textToBlocks.ts'
+import { refusalOf, startsWith, strictly, type Decoder } from '../decode.ts'
+import { PAGE_NUMBER, withoutExportMarks } from '../exportMarks.ts'
 import { hasTooManyLines } from '../importLimit.ts'
 import { Omissions } from '../omissions.ts'
-import type { PlanContent } from '../planJson.ts'
 import { readBody } from './body.ts'
-import { type DocumentText, documentText } from './document.ts'
+import { documentText } from './document.ts'
 import { numberingOf } from './numbering.ts'
-import { OfficePackage } from './parts.ts'
+import { exceedsImportLimit, OfficePackage } from './parts.ts'
 import { Pictures } from './pictures.ts'
 import { readStamps } from './stamp.ts'
 import { readStructure, STRUCTURE_PART } from './structure.ts'
@@ -37,12 +37,11 @@ export const isOffice = (bytes: Uint8Array): boolean => isZip(bytes) || startsWi
 const SIDE_PARTS = ['header', 'footer', 'footnotes', 'endnotes', 'comments'] as const
 
 /** The words of a .docx with its automatic numbers, or why it cannot be read. Nothing outside of it is fetched. */
-export function readDocx(
-  bytes: Uint8Array,
-  decodeAs: DecodeAs,
-): { ok: true; document: DocumentText & { content?: PlanContent } } | { ok: false; why: Unreadable } {
+export function textOfFile(bytes: Uint8Array, TextDecoder: Decoder): FileText {
+  if (exceedsImportLimit(bytes)) return { ok: false, why: 'too-large' }
   if (startsWith(bytes, COMPOUND))
     return { ok: false, why: hasStream(bytes, 'EncryptedPackage') ? 'protected' : 'old-word' }
+  const decodeAs = strictly(TextDecoder)
   try {
     const parts = new OfficePackage(bytes, decodeAs)
     const main = parts.mainPart()
@@ -62,10 +61,8 @@ export function readDocx(
     if (content) {
       readBody(body, { pictures })
       content.files = pictures.files
-      return {
-        ok: true,
-        document: { text: '', tables: [], marked: new Map(), content, omitted: omissions.list() },
-      }
+      const document = { text: '', tables: [], marked: new Map(), content, omitted: omissions.list() }
+      return { ok: true, document: withoutExportMarks(document) }
     }
     const xml = (name: string): string | null =>
       parts.xml(related.find(({ type }) => type === name)?.path ?? `word/${name}.xml`)
@@ -80,7 +77,7 @@ export function readDocx(
       planTag !== undefined || (parts.xml('docProps/core.xml') ?? '').includes('creator>Gongni<')
     return document.text.trim() === ''
       ? { ok: false, why: pictures.files.size > 0 || omissions.has('image') ? 'picture' : 'empty' }
-      : { ok: true, document: { ...document, files: pictures.files, planTag, isExport } }
+      : { ok: true, document: withoutExportMarks({ ...document, files: pictures.files, planTag, isExport }) }
   } catch (cause) {
     return refusalOf(cause)
   }

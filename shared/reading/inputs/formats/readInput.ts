@@ -1,14 +1,13 @@
-/** Picks the reader for an import. Kept apart from readFile.ts, so that the editor does not load these libraries. */
+/** Picks the reader for an import. Kept apart from textToBlocks.ts, so that the editor does not load these libraries. */
 import { hasAsciiAt } from '#shared/plan/files/bytes.ts'
 import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
 import { type Decoder, refusalOf, strictly } from '../decode.ts'
 import { decodeText } from '../decodeText.ts'
 import type { DocumentText } from '../docx/document.ts'
-import { hasStream, isOffice } from '../docx/docx.ts'
+import { hasStream, isOffice, textOfFile } from '../docx/docx.ts'
 import { hasPart, exceedsImportLimit, OfficePackage } from '../docx/parts.ts'
 import { withoutExportMarks } from '../exportMarks.ts'
 import { JSON_HEADER } from '../planJson.ts'
-import { textOfFile } from '../readFile.ts'
 import { type FileText, textOfString } from '../textToBlocks.ts'
 import { readStream } from './compoundFile.ts'
 import { readCsv, textWithTables } from './delimited.ts'
