@@ -2,7 +2,13 @@ import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { ceilingOf, type Goal, type MonthlyItem, type Plan, type Sum } from '#shared/plan/plan.ts'
 import { budgetWords, type Costs, type BudgetEntry } from '#shared/reading/budget/total.ts'
 import { keptFigureNote } from '#shared/reading/budget/words.ts'
-import { formatAmount, formatMonths, targetInWords, timeInWords } from '#shared/reading/render/notes.ts'
+import {
+  formatAmount,
+  formatDeadline,
+  formatMonths,
+  targetInWords,
+  timeInWords,
+} from '#shared/reading/render/notes.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'
 import { sumWords } from '#shared/reading/table/costRows.ts'
 import { budgetParts, costNote, PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
@@ -83,7 +89,6 @@ function commonCells(entry: BudgetEntry, { lang }: Plan, costs: Costs): SheetRow
 
 export function goalRow(goal: Goal, plan: Plan, costs: Costs): SheetRow {
   const { lang } = plan
-  const { month = null, part = null } = goal.deadline ?? {}
   return {
     kind: LABELS[lang].goals,
     text: goal.quote,
@@ -91,7 +96,7 @@ export function goalRow(goal: Goal, plan: Plan, costs: Costs): SheetRow {
     metric: withoutLabelled(goal.metric) || cellsOf(goal, lang).title,
     target: formatTarget(goal, lang),
     unit: goal.unit ?? '',
-    ...timeCells(goal, formatMonths(month === null ? [] : [month], part, lang), plan),
+    ...timeCells(goal, formatDeadline(goal.deadline, lang), plan),
     ...commonCells(goal, plan, costs),
   }
 }

@@ -32,7 +32,3 @@ export function placeImages(
   }
   return placed
 }
-
-/** Moves the images around a table's placeholder to its first cell, where they stand for the whole table. */
-export const withTableImages = (cells: readonly Block[], { images = [] }: Block): Block[] =>
-  cells.map((cell, index) => (index === 0 ? withImages(cell, images) : cell))

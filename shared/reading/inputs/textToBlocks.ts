@@ -1,5 +1,5 @@
 /** Turns text into blocks. Pasting needs only this, without the file readers of formats/readInput.ts. */
-import type { Block } from '#shared/plan/blocks/block.ts'
+import type { Block, PlacedImage } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { layoutFields } from '#shared/plan/blocks/layout.ts'
 import { placeCells } from '#shared/text/placeCells.ts'
@@ -13,7 +13,7 @@ import { TITLE_BREAK } from './html/lineWriter.ts'
 import { hasTooManyLines } from './importLimit.ts'
 import { isMarkdown, markdownText } from './markdown.ts'
 import { markBlocks, withMarks } from './marked.ts'
-import { placeImages, withImages, withTableImages } from './placeImages.ts'
+import { placeImages, withImages } from './placeImages.ts'
 import { looksLikeJson, type PlanContent, readPlanJson } from './planJson.ts'
 import { readAroundLines } from './readAroundLines.ts'
 import { takeMasthead } from './takeMasthead.ts'
@@ -107,27 +107,22 @@ export function blocksOfText(document: DocumentText, makeId: () => BlockId): Pla
       const rows = block.text === TABLE ? tables[table] : undefined
       if (rows === undefined) return [block]
       const shares = rows.find((row) => row.length > 0)?.[0]?.tableShares
-      const cells = placeCells(rows.filter((row) => row.length > 0)).map(
-        (
-          { words, marks: looks = [], align, indent, images: own = [], tableShares: _shares, ...place },
-          index,
-        ): Block =>
-          withImages(
-            withMarks(
-              {
-                id: makeId(),
-                kind: 'cell',
-                text: words,
-                ...layoutFields({ align, indent, page: index === 0 && block.page }),
-                cell: { table, header: place.row === 0, ...place, ...widthsOf(shares, place) },
-              },
-              looks,
-            ),
-            own.map((image) => ({ ...image, id: makeId(), place: 'inside' })),
-          ),
-      )
+      const cells = placeCells(rows.filter((row) => row.length > 0)).map((cell, index): Block => {
+        const { words, marks: looks = [], align, indent, images: own = [], tableShares: _, ...place } = cell
+        const plain: Block = {
+          id: makeId(),
+          kind: 'cell',
+          text: words,
+          ...layoutFields({ align, indent, page: index === 0 && block.page }),
+          cell: { table, header: place.row === 0, ...place, ...widthsOf(shares, place) },
+        }
+        const inside = own.map((image): PlacedImage => ({ ...image, id: makeId(), place: 'inside' }))
+        // The images around the table's placeholder go to its first cell, where they stand for the whole table.
+        const around = index === 0 ? (block.images ?? []) : []
+        return withImages(withMarks(plain, looks), [...inside, ...around])
+      })
       table += 1
-      return withTableImages(cells, block)
+      return cells
     }),
   }
 }

@@ -32,7 +32,7 @@ function attachmentsIn(blocks: readonly RenderedBlock[], parts: Parts): Attachme
     const head = HEAD.exec(textAt(blocks, at))
     if (head === null || at === first || (parts.get(at) ?? 'label') !== 'label') return []
     const below = blocks.findIndex((block, index) => index > at && isFilled(block))
-    const hasTitle = parts.get(below) === 'annexTitle' || blocks.slice(below, below + 1).some(isTitleBlock)
+    const hasTitle = parts.get(below) === 'annexTitle' || isTitleBlock(blocks[below])
     const name = head.input.slice(head[0].length) || (hasTitle ? textAt(blocks, below) : '')
     return { at, number: head[1] ? numeralValue(head[1]) : null, name: name.trim() }
   })

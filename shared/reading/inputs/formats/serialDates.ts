@@ -15,7 +15,8 @@ const dateOf = (serial: string, isEnglish: boolean): string =>
   cellText({ getTime: () => (Number(serial) - EPOCH) * DAY_MS }, 'y m d', isEnglish)
 
 /** Amounts and staff numbers look the same, so the header or the other cells must show that these are dates. */
-function holdsDates(texts: readonly string[], hasOtherDates: boolean): boolean {
+function holdsDates(cells: readonly ImportGridCell[], hasOtherDates: boolean): boolean {
+  const texts = cells.map(({ text }) => text)
   const first = texts.findIndex((text) => SERIAL.test(text) || isDateCell(text))
   const header = texts[first - 1] ?? ''
   if (columnRoleOf(header) === 'month') return true
@@ -44,11 +45,6 @@ export function writeSerialDates(grid: ImportGrid, isEnglish: boolean): void {
   if (withSerials.length === 0) return
   const hasDates = all.some((cells) => cells.filter(({ text }) => isDateCell(text)).length > 1)
   for (const cells of withSerials)
-    if (
-      holdsDates(
-        cells.map(({ text }) => text),
-        hasDates,
-      )
-    )
+    if (holdsDates(cells, hasDates))
       for (const cell of cells) if (SERIAL.test(cell.text)) cell.text = dateOf(cell.text, isEnglish)
 }
