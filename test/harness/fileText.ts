@@ -1,5 +1,4 @@
-import { isOffice } from '#shared/reading/inputs/docx/docx.ts'
-import { textOfFile } from '#shared/reading/inputs/docx/docx.ts'
+import { isOffice, textOfFile } from '#shared/reading/inputs/docx/docx.ts'
 import { type FileText, textOfString } from '#shared/reading/inputs/textToBlocks.ts'
 
 /** Reads a text, a UTF-8 file or a .docx. Unlike `readInput`, it is synchronous. */
