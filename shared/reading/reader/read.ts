@@ -6,6 +6,8 @@
 import { type Block, type Front, isSetSignature } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { langOfBlocks } from '#shared/plan/blocks/lang.ts'
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 import { mastheadOf } from '#shared/plan/blocks/masthead.ts'
 import { type BlockLabel, blockLabels, memoizedBlockLabels } from '#shared/plan/numbering/numbering.ts'
 import { allAbout, decidedBlocks, type Decisions } from '#shared/plan/decisions/decisions.ts'
@@ -72,29 +74,16 @@ function duplicatesIn(blocks: readonly Block[]): Set<number> {
 }
 
 function markSchedules(sections: readonly Section[], counts: readonly SectionCounts[]): Section[] {
-  const schedules = new Set(
-    counts.flatMap(({ section, items, blocks }) =>
-      items >= MIN_SCHEDULE_ITEMS && items * 2 >= blocks ? [section] : [],
-    ),
-  )
+  // A section may span several runs.
+  const mostlyItems = splitRuns(counts, ({ section }) => section === null).flatMap((parts) => {
+    const items = sum(parts.map((part) => part.items))
+    const blocks = sum(parts.map((part) => part.blocks))
+    return items >= MIN_SCHEDULE_ITEMS && items * 2 >= blocks ? [parts[0].section] : []
+  })
+  const schedules = new Set(mostlyItems)
   return sections.map((section) =>
     section.kind === 'measures' && schedules.has(section) ? { ...section, kind: 'schedule' } : section,
   )
-}
-
-/** Adds up the counts of sections that span several runs. */
-function mergeCounts(runs: readonly BlockRun[]): SectionCounts[] {
-  const all: SectionCounts[] = []
-  for (const { counts } of runs) {
-    const [continued, ...started] = counts
-    const last = all.at(-1)
-    if (last !== undefined && continued !== undefined) {
-      last.items += continued.items
-      last.blocks += continued.blocks
-    }
-    for (const one of started) all.push({ ...one })
-  }
-  return all
 }
 
 /** Faster than `flat`, which matters on every keystroke. */
@@ -167,7 +156,7 @@ function assemble(stored: Front, text: PlanText, runAt: RunReader): { plan: Plan
   const hasLostDash = runs.some((run) => run.hasLostDash) || allAbout('lostDash', stored.decisions).length > 0
   const outline = {
     period,
-    sections: markSchedules(sections, mergeCounts(runs)),
+    sections: markSchedules(sections, concat(runs.map((run) => run.counts))),
     ...(review && { review: blocks.slice(review.from, review.to).map(({ id }) => id) }),
   }
   const found = { runs, textOf, lines: () => linesWithSums(outline, text) }
@@ -207,43 +196,44 @@ function assemble(stored: Front, text: PlanText, runAt: RunReader): { plan: Plan
   return { plan: withSums(withoutTwins(dated, hidden), text, decisions), front }
 }
 
-/** Reads the whole plan from scratch. */
-export function readPlan(front: Front, written: readonly Block[], read = readBlock): Plan {
+type Setting = Pick<PlanText, 'labels' | 'review' | 'conventions'>
+
+/** The same labels array means the same blocks in the same order; only their text can differ. */
+const isSameSetting = (a: Setting, b: Setting): boolean =>
+  a.labels === b.labels && isEqualByValue([a.review, a.conventions], [b.review, b.conventions])
+
+/** What an edit cannot have changed is taken from the `last` version of the text. */
+function planTextOf(
+  front: Front,
+  written: readonly Block[],
+  labels: Setting['labels'],
+  last?: PlanText,
+): PlanText {
   const blocks = withLineAnswers(withoutStruck(written), front.decisions)
   const conventions = conventionsOf(blocks, front.period)
-  const text = {
+  const setting = { labels, review: front.summary ? null : reviewRange(blocks), conventions }
+  const previous = last && isSameSetting(last, setting) ? last : null
+  return {
     blocks,
-    conventions,
-    labels: blockLabels(front, written),
-    review: front.summary ? null : reviewRange(blocks),
+    ...setting,
     rejected: decidedBlocks(front.decisions, isDrop),
     ownerAnswers: ownerAnswersOf(front.decisions),
-    duplicates: duplicatesIn(blocks),
-    cells: cellContexts(blocks, conventions),
+    duplicates: previous?.duplicates ?? duplicatesIn(blocks),
+    cells:
+      previous && hasSameCells(previous.blocks, blocks) ? previous.cells : cellContexts(blocks, conventions),
   }
+}
+
+/** Reads the whole plan from scratch. */
+export function readPlan(front: Front, written: readonly Block[], read = readBlock): Plan {
+  const text = planTextOf(front, written, blockLabels(front, written))
   return assemble(front, text, (range, startState) => readRun(text, range, startState, read)).plan
 }
 
-const CONTEXT_FIELDS = [
-  'sectionKind',
-  'isPast',
-  'part',
-  'day',
-  'columns',
-  'stageMonths',
-  'dateOrder',
-  'isEnglish',
-  'firstMonth',
-  'deadline',
-  'recurrence',
-  'numberLength',
-  'below',
-  'event',
-  'hasRejection',
-  'ownerAnswers',
-] as const
 const isSameContext = (a: BlockContext, b: BlockContext): boolean =>
-  CONTEXT_FIELDS.every((field) => isEqualByValue(a[field], b[field])) && isSameCellContext(a.cell, b.cell)
+  (Object.keys(b) as (keyof BlockContext)[]).every((field) =>
+    field === 'cell' ? isSameCellContext(a.cell, b.cell) : isEqualByValue(a[field], b[field]),
+  )
 
 /** Moving a row makes new blocks of the cells around it. Their places reach a reading only through the context. */
 function readsAlike(a: Block, b: Block): boolean {
@@ -333,26 +323,9 @@ export function makeReader(
   const labelsOf = memoizedBlockLabels()
   let last: { text: PlanText; runs: Map<number, CachedRun> } | null = null
   return function reread(front, written) {
-    const blocks = withLineAnswers(withoutStruck(written), front.decisions)
-    const labels = labelsOf(front, written)
-    // The same labels array means the same blocks in the same order; only their text can differ.
-    const review = front.summary ? null : reviewRange(blocks)
-    const conventions = conventionsOf(blocks, front.period)
-    const isSame = isEqualByValue([last?.text.review, last?.text.conventions], [review, conventions])
-    const previous = last?.text.labels === labels && isSame ? last : null
-    const text = {
-      blocks,
-      labels,
-      review,
-      conventions,
-      rejected: decidedBlocks(front.decisions, isDrop),
-      ownerAnswers: ownerAnswersOf(front.decisions),
-      duplicates: previous?.text.duplicates ?? duplicatesIn(blocks),
-      cells:
-        previous !== null && hasSameCells(previous.text.blocks, blocks)
-          ? previous.text.cells
-          : cellContexts(blocks, conventions),
-    }
+    const text = planTextOf(front, written, labelsOf(front, written), last?.text)
+    const { blocks, labels } = text
+    const previous = last && isSameSetting(last.text, text) ? last : null
     const runs = new Map<number, CachedRun>()
     const assembled = assemble(front, text, (range, startState) => {
       const [from] = range
