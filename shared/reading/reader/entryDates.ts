@@ -12,8 +12,7 @@ import {
   planRange,
 } from '#shared/plan/calendar/spans.ts'
 import { fieldsIn } from '#shared/plan/fields/fields.ts'
-import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import type { BlockLabel } from '#shared/plan/numbering/numbering.ts'
+import { cacheByInputs, memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import type { PlanText } from './blockRun.ts'
 import { eventTime } from './items/eventTime.ts'
@@ -171,11 +170,9 @@ function datedItem(item: MonthlyItem, outer: Setting): MonthlyItem {
 
 /** The index of each block, and of the block with its heading. The same labels mean the same order of blocks. */
 type Places = Map<string, { index: number; headed: number }>
-const placesCache = new WeakMap<readonly BlockLabel[], Places>()
+const cachedPlaces = cacheByInputs<Places>()
 
 function placesOf({ blocks, labels }: PlanText): Places {
-  const cached = placesCache.get(labels)
-  if (cached !== undefined) return cached
   const places: Places = new Map()
   let [section, month] = [-1, -1]
   for (const [index, { id, kind, level, months }] of blocks.entries()) {
@@ -183,7 +180,6 @@ function placesOf({ blocks, labels }: PlanText): Places {
     if (labels[index]?.monthHeading) month = index
     if (!places.has(id)) places.set(id, { index, headed: months?.length ? month : section })
   }
-  placesCache.set(labels, places)
   return places
 }
 
@@ -200,7 +196,7 @@ export function withDates(plan: Plan, text: PlanText): Plan {
   const period = planRange(plan)
   const signedIn = plan.signedOn === null ? null : Number(plan.signedOn.slice(0, 4))
   const key = JSON.stringify([period, signedIn, conventions])
-  const places = placesOf(text)
+  const places = cachedPlaces(labels, [], () => placesOf(text))
   const dateOnce = <T extends Entry>(
     entry: T,
     range: MonthRange | null,

@@ -2,6 +2,7 @@
 import { timesPerInterval } from '#shared/plan/calendar/namedDays.ts'
 import { lunarMonths } from '#shared/plan/calendar/lunar.ts'
 import { expectedCount, monthsOfPeriod } from '#shared/plan/calendar/occurrences.ts'
+import { cacheByInputs } from '#shared/plan/lib/memoize.ts'
 import type { Month, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { toSimplified } from '../text/toSimplified.ts'
@@ -10,15 +11,7 @@ import { parseTime } from '../values/time.ts'
 type Period = Plan['period']
 type ItemTest = (item: MonthlyItem) => boolean
 
-const monthsCache = new WeakMap<MonthlyItem, MonthlyItem>()
-
-function withMonths(item: MonthlyItem, months: Month[]): MonthlyItem {
-  const cached = monthsCache.get(item)
-  if (cached?.months.join() === months.join()) return cached
-  const dated = { ...item, months }
-  monthsCache.set(item, dated)
-  return dated
-}
+const cachedWithMonths = cacheByInputs<MonthlyItem>()
 
 /**
  * 中秋前走访: gives an undated item the month of its lunar festival in the period (RULES R10). If there is none,
@@ -33,13 +26,13 @@ function resolveLunarDate(item: MonthlyItem, period: Period, isKept: ItemTest): 
   // Its own time (中秋节前, 全年) counts before a festival in its task, and gives its dates later.
   if (source === 'block' && parseTime(due ?? '')?.months) return [item]
   const resolved = festival === null ? [] : lunarMonths(quote, period)
-  if (resolved.length > 0) return [withMonths(item, resolved)]
+  if (resolved.length > 0) return [cachedWithMonths(item, resolved, () => ({ ...item, months: resolved }))]
   // A field makes an item, even one that gives no month.
   const hasWords = festival === null && item.words !== undefined
   return source === 'prose' && !hasWords && !isMarked(item) && !isKept(item) ? [] : [item]
 }
 
-const countCache = new WeakMap<MonthlyItem, MonthlyItem>()
+const cachedWithCount = cacheByInputs<MonthlyItem>()
 
 /** Adds how many times a recurring item is due in the period. */
 function withExpectedCount(item: MonthlyItem, period: readonly Month[] | null): MonthlyItem {
@@ -48,11 +41,7 @@ function withExpectedCount(item: MonthlyItem, period: readonly Month[] | null): 
   const months = item.months.filter(isKept)
   const length = item.months.length > 0 ? null : (period?.filter(isKept).length ?? null)
   const expected = expectedCount({ months, recurrence }, length, timesPerInterval(item))
-  const cached = countCache.get(item)
-  if (cached?.expected === expected) return cached
-  const counted = { ...item, expected }
-  countCache.set(item, counted)
-  return counted
+  return cachedWithCount(item, [expected], () => ({ ...item, expected }))
 }
 
 const GENERAL_INTENT =
@@ -79,10 +68,7 @@ const precedesPeriod = ({ source, fixed, months, quote }: MonthlyItem, period: r
   EARLY_YEAR_PART.test(toSimplified(quote)) &&
   !fixed.includes('months')
 
-const resultCache = new WeakMap<
-  readonly MonthlyItem[],
-  Pick<Period, 'from' | 'to'> & { result: readonly MonthlyItem[] }
->()
+const cachedResult = cacheByInputs<readonly MonthlyItem[]>()
 
 export function applyPeriod(
   items: readonly MonthlyItem[],
@@ -90,20 +76,17 @@ export function applyPeriod(
   isInTable: ItemTest,
   hasOwnField: ItemTest,
 ): readonly MonthlyItem[] {
-  const { from, to } = period
-  const cached = resultCache.get(items)
-  if (cached?.from === from && cached.to === to) return cached.result
-  const months = monthsOfPeriod(period)
-  const length = months?.length ?? null
-  const result = items
-    .flatMap((item) => resolveLunarDate(item, period, (one) => isInTable(one) || hasOwnField(one)))
-    .filter(
-      (item) =>
-        isMarked(item) ||
-        (!restatesPeriod(item, length) && !precedesPeriod(item, months ?? [])) ||
-        hasOwnField(item),
-    )
-    .map((item) => (item.recurrence === null ? item : withExpectedCount(item, months)))
-  resultCache.set(items, { from, to, result })
-  return result
+  return cachedResult(items, [period.from, period.to], () => {
+    const months = monthsOfPeriod(period)
+    const length = months?.length ?? null
+    return items
+      .flatMap((item) => resolveLunarDate(item, period, (one) => isInTable(one) || hasOwnField(one)))
+      .filter(
+        (item) =>
+          isMarked(item) ||
+          (!restatesPeriod(item, length) && !precedesPeriod(item, months ?? [])) ||
+          hasOwnField(item),
+      )
+      .map((item) => (item.recurrence === null ? item : withExpectedCount(item, months)))
+  })
 }

@@ -1,7 +1,7 @@
 /** The budget of a sentence or a cell, by the grammar in values/money.ts and values/proseSums.ts. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { langOfBlocks } from '#shared/plan/blocks/lang.ts'
-import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { cacheByInputs, memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Amount, Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { pattern, withFlags } from '../text/patterns.ts'
 import { toSimplified } from '../text/toSimplified.ts'
@@ -24,15 +24,13 @@ export function currencyOf(blocks: readonly Pick<Block, 'text'>[]): string {
   return (first && currencyOfBlock(first)) ?? ''
 }
 
-const pricedCache = new WeakMap<Goal | MonthlyItem, Goal | MonthlyItem>()
+const cachedPriced = cacheByInputs<Goal | MonthlyItem>()
 
 /** Gives an entry's bare figure the plan's currency. The same entry and currency give the same object. */
 export function withCurrency<T extends Goal | MonthlyItem>(entry: T, unit: string): T {
-  if (entry.amount?.unit !== '' || unit === '') return entry
-  const cached = pricedCache.get(entry) as T | undefined
-  const priced = cached?.amount?.unit === unit ? cached : { ...entry, amount: { ...entry.amount, unit } }
-  pricedCache.set(entry, priced)
-  return priced
+  const { amount } = entry
+  if (amount?.unit !== '' || unit === '') return entry
+  return cachedPriced(entry, [unit], () => ({ ...entry, amount: { ...amount, unit } })) as T
 }
 
 /** The amount in a cell under 预算 or 经费（万元）. A bare figure is in the column's `unit`, and a bare 0 is a blank. */
