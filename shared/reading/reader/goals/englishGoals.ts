@@ -7,7 +7,7 @@ import { datesIn } from '../phrases/dates.ts'
 import { numericDates } from '../values/time/numericDates.ts'
 import { ENGLISH_NUMBER, englishValue, partialDoubt, withEnglishScale } from '../values/englishNumbers.ts'
 import { englishUnit } from '../values/englishUnits.ts'
-import type { Figure } from '../values/figures.ts'
+import { type Figure, plainFigure } from '../values/figures.ts'
 import { isEnglishStartingPoint } from './baselines.ts'
 import { isEnglishCondition } from './conditions.ts'
 
@@ -176,17 +176,10 @@ const TIMES_A_YEAR = withFlags(
 
 /** Meet twice a year. */
 function timesAYear(clause: string): Figure[] {
-  return [...clause.matchAll(TIMES_A_YEAR)].map((match) => ({
-    start: match.index,
-    end: match.index + match[0].length,
-    comparator: '=',
-    value: match[2] === undefined ? 2 : englishValue(match[2]),
-    valueMax: null,
-    unit: 'times',
-    unitAt: -1,
-    written: match[2] ?? match[1] ?? '',
-    doubt: null,
-  }))
+  return [...clause.matchAll(TIMES_A_YEAR)].map(({ 0: whole, 1: twice = '', 2: number, index: start }) => {
+    const value = number === undefined ? 2 : englishValue(number)
+    return { ...plainFigure({ start, end: start + whole.length }, value, number ?? twice), unit: 'times' }
+  })
 }
 
 export const isEnglishZero = (clause: string): boolean => ZERO.test(clause)

@@ -1,5 +1,5 @@
 import { datesIn } from '../phrases/dates.ts'
-import { bareFigures, BOUND_SUFFIX, comparatorOf, type Figure, figuresIn } from '../values/figures.ts'
+import { bareFigures, boundAt, type Figure, figuresIn, plainFigure } from '../values/figures.ts'
 import { repetitionIn } from '../phrases/recurrence.ts'
 import { exclusionOf } from './exclusions.ts'
 import { figureContextOf, type FigureContext } from './figureRule.ts'
@@ -34,20 +34,9 @@ function trailingFigure(clause: string, known: readonly Figure[]): Figure[] {
   )
     return []
   const unitAt = clause.indexOf(unit, start)
-  const after = BOUND_SUFFIX.exec(clause.slice(unitAt + 1))
-  return [
-    {
-      start,
-      end: clause.length,
-      comparator: comparatorOf(before.slice(-40), after, false, false),
-      value: Number(written),
-      valueMax: null,
-      unit,
-      unitAt,
-      written,
-      doubt: null,
-    },
-  ]
+  const span = { start, end: unitAt + 1 }
+  const { comparator } = boundAt(clause, span)
+  return [{ ...plainFigure(span, Number(written), written), end: clause.length, comparator, unit, unitAt }]
 }
 
 /** Work that recurs this often is a monthly item, and its count is not a goal. */

@@ -66,6 +66,23 @@ export const comparatorOf = (
   return after?.[3] !== undefined || isMore || ABOUT.test(before) ? 'about' : '='
 }
 
+/** The comparator of the figure at `span`, and where it ends with its BOUND_SUFFIX. */
+export function boundAt(
+  clause: string,
+  { start, end }: Span,
+  isMore = false,
+  isRange = false,
+): Pick<Figure, 'end' | 'comparator'> {
+  const after = BOUND_SUFFIX.exec(clause.slice(end, end + 5))
+  const comparator = comparatorOf(clause.slice(Math.max(0, start - 40), start), after, isMore, isRange)
+  return { end: end + (after?.[0].length ?? 0), comparator }
+}
+
+/** An exact number without a unit. */
+export function plainFigure({ start, end }: Span, value: number, written: string): Figure {
+  return { start, end, comparator: '=', value, valueMax: null, unit: null, unitAt: -1, written, doubt: null }
+}
+
 /** Two round numbers run together are a range that lost its dash in copying: 600010000 may be 6000-10000. */
 export function gluedDoubt(written: string): Figure['doubt'] {
   const halves = /^([1-9]\d?0{2,})([1-9]\d*0{2,})$/u.exec(written)
@@ -154,16 +171,9 @@ export function figuresIn(clause: string): Figure[] {
     const start = match.index
     const end = start + match[0].length
     if (value === null || (highest !== undefined && valueMax === null)) continue
-    const after = BOUND_SUFFIX.exec(clause.slice(end, end + 5))
     found.push({
       start,
-      end: end + (after?.[0].length ?? 0),
-      comparator: comparatorOf(
-        clause.slice(Math.max(0, start - 40), start),
-        after,
-        more !== undefined,
-        valueMax !== null,
-      ),
+      ...boundAt(clause, { start, end }, more !== undefined, valueMax !== null),
       value,
       valueMax,
       unit: isPercent ? '%' : normalizeUnit(classifier),
@@ -207,20 +217,10 @@ export function bareFigures(clause: string, taken: readonly Span[]): Figure[] {
       taken.some((span) => start < span.end && end > span.start)
     )
       continue
-    const isDigits = /^\d+$/u.test(written)
-    found.push({
-      start,
-      end,
-      comparator: '=',
-      value,
-      valueMax: null,
-      unit: null,
-      unitAt: -1,
-      written,
-      doubt: isDigits
-        ? (gluedDoubt(written) ?? joinedDoubt(written, '') ?? { reason: 'glued', readings: [written] })
-        : null,
-    })
+    const doubt = /^\d+$/u.test(written)
+      ? (gluedDoubt(written) ?? joinedDoubt(written, '') ?? { reason: 'glued', readings: [written] })
+      : null
+    found.push({ ...plainFigure({ start, end }, value, written), doubt })
   }
   return found
 }
@@ -229,29 +229,10 @@ function levelFigures(clause: string, taken: readonly Span[]): Figure[] {
   return [...clause.matchAll(LEVEL)].flatMap((match): Figure[] => {
     const written = match[1] ?? match[2] ?? ''
     const value = numeralValue(written)
-    const numberEnd = match.index + match[0].length
-    const start = numberEnd - written.length
-    if (
-      value === null ||
-      value < MIN_LEVEL ||
-      taken.some((span) => start < span.end && numberEnd > span.start)
-    )
+    const end = match.index + match[0].length
+    const span = { start: end - written.length, end }
+    if (value === null || value < MIN_LEVEL || taken.some((one) => span.start < one.end && end > one.start))
       return []
-    const after = BOUND_SUFFIX.exec(clause.slice(numberEnd, numberEnd + 5))
-    const comparator = comparatorOf(clause.slice(Math.max(0, start - 40), start), after, false, false)
-    const end = numberEnd + (after?.[0].length ?? 0)
-    return [
-      {
-        start,
-        end,
-        comparator,
-        value,
-        valueMax: null,
-        unit: null,
-        unitAt: -1,
-        written,
-        doubt: gluedDoubt(written),
-      },
-    ]
+    return [{ ...plainFigure(span, value, written), ...boundAt(clause, span), doubt: gluedDoubt(written) }]
   })
 }
