@@ -6,7 +6,7 @@ import { narrow } from '#shared/plan/numbering/numerals.ts'
 import type { Month, MonthlyItem, Period } from '#shared/plan/plan.ts'
 import { pattern, words } from '../text/patterns.ts'
 import { asWritten, toSimplified } from '../text/toSimplified.ts'
-import { FULL_YEAR, twoDigits, YEAR, yearsInDigits } from '../values/time/years.ts'
+import { FULL_YEAR, YEAR, yearMonth, yearsInDigits } from '../values/time/years.ts'
 import { isCollectionTitle, cleanedTitle } from './front.ts'
 import { explicitPeriod, periodOfLine, SPLIT_YEAR, yearPeriod } from './periodOfLine.ts'
 import type { Schedule, StatedPeriod } from './schoolYears.ts'
@@ -76,7 +76,7 @@ const LATEST_START = 6
 function alongSchedule(period: Period, { months, isOrdered }: Schedule): Period {
   const [first = 1] = months
   const places = months.map((month) => (month - first + 12) % 12)
-  const year = period.from?.slice(0, 4)
+  const year = period.from?.slice(0, 4) ?? ''
   const runsOver =
     isOrdered &&
     first <= LATEST_START &&
@@ -84,7 +84,7 @@ function alongSchedule(period: Period, { months, isOrdered }: Schedule): Period 
     months.length >= MIN_MONTHS_IN_ORDER &&
     places.every((place, at) => place >= (places[at - 1] ?? 0))
   return runsOver && period.from === `${year}-01` && period.to === `${year}-12`
-    ? { ...period, from: `${year}-${twoDigits(first)}`, to: `${Number(year) + 1}-${twoDigits(first - 1)}` }
+    ? { ...period, from: yearMonth(year, first), to: yearMonth(Number(year) + 1, first - 1) }
     : period
 }
 
@@ -156,9 +156,7 @@ export function namedPeriod(title: string | null, lines: readonly string[], sche
 function halfYearPeriod(title: string | null, first: string): StatedPeriod | null {
   const half = /[上下]半年/u.exec(title ?? '')?.[0]
   const year = half === undefined ? null : (half === '上半年' ? FIRST_HALF : SECOND_HALF).exec(first)
-  if (year === null) return null
-  const [from, to] = half === '上半年' ? ['01', '06'] : ['07', '12']
-  return { from: `${year[1]}-${from}`, to: `${year[1]}-${to}`, text: year[0] }
+  return year && yearPeriod(year[1] ?? '', year[0], half)
 }
 
 /** A sentence about the year before the plan's: 2025年工会…，作出了应有贡献。 Or a date of birth. */

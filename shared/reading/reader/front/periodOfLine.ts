@@ -5,8 +5,8 @@ import {
   FULL_YEAR,
   MINGUO_OFFSET,
   minguoInDigits,
-  twoDigits,
   YEAR,
+  yearMonth,
   yearOfDigits,
 } from '../values/time/years.ts'
 import {
@@ -58,9 +58,9 @@ const MONTH_RANGE = pattern`(${FULL_YEAR})\s?年\s?${MONTH}\s?月?${DAY}?${RANGE
 /** 2026年3月期间, 2026年3月5日—20日. */
 const SINGLE_MONTH = pattern`
   ^(${FULL_YEAR})\s?年\s?${MONTH}\s?月份?(?:期间|期間|之?内|\s?\d{1,2}[日号]?${RANGE}\d{1,2}[日号])`
-export const yearPeriod = (year: string | number, text: string): StatedPeriod => ({
-  from: `${year}-01`,
-  to: `${year}-12`,
+export const yearPeriod = (year: string | number, text: string, half?: string): StatedPeriod => ({
+  from: yearMonth(year, half === '下半年' ? 7 : 1),
+  to: yearMonth(year, half === '上半年' ? 6 : 12),
   text,
 })
 
@@ -68,28 +68,21 @@ export const yearPeriod = (year: string | number, text: string): StatedPeriod =>
 export function explicitPeriod(text: string): StatedPeriod | null {
   const oneYear = MONTH_RANGE.exec(text)
   if (oneYear !== null) {
-    const [whole, year, first, last] = oneYear
-    return {
-      from: `${year}-${twoDigits(Number(first))}`,
-      to: `${Number(year) + (Number(last) < Number(first) ? 1 : 0)}-${twoDigits(Number(last))}`,
-      text: whole,
-    }
+    const [whole, year = '', first = '', last = ''] = oneYear
+    const lastYear = Number(year) + (Number(last) < Number(first) ? 1 : 0)
+    return { from: yearMonth(year, first), to: yearMonth(lastYear, last), text: whole }
   }
   const month = SINGLE_MONTH.exec(text)
   if (month !== null) {
-    const at = `${month[1]}-${twoDigits(Number(month[2]))}`
+    const at = yearMonth(month[1] ?? '', month[2] ?? '')
     return { from: at, to: at, text: month[0] }
   }
   const chinese = DATE_RANGE.exec(text)
   if (chinese !== null) {
-    const [whole, from, first, to, last] = chinese
+    const [whole, from = '', first = '', to = '', last = ''] = chinese
     // 1977年1月至1991年12月 is an age group.
     if (Number(to) - Number(from) > (Number(from) < 2000 ? 1 : 5)) return null
-    return {
-      from: `${from}-${twoDigits(Number(first))}`,
-      to: `${to}-${twoDigits(Number(last))}`,
-      text: whole,
-    }
+    return { from: yearMonth(from, first), to: yearMonth(to, last), text: whole }
   }
   return englishPeriod(text)
 }
@@ -137,9 +130,5 @@ export function periodOfLine(line: string, isTitle: boolean, schedule: Schedule)
   // 2026年机关工会下半年计划
   const half = calendar[2] ?? calendar[3] ?? (isTitle ? /[上下]半年/u.exec(line)?.[0] : undefined)
   if (year === null || year < 1900) return { from: null, to: null, text: calendar[0] }
-  return {
-    from: `${year}-${half === '下半年' ? '07' : '01'}`,
-    to: `${year}-${half === '上半年' ? '06' : '12'}`,
-    text: calendar[0],
-  }
+  return yearPeriod(year, calendar[0], half)
 }

@@ -1,5 +1,5 @@
 import type { Month, Period } from '#shared/plan/plan.ts'
-import { twoDigits } from '../values/time/years.ts'
+import { yearMonth } from '../values/time/years.ts'
 
 /** School years and semesters have no fixed months, so their period comes from the plan's schedule. */
 
@@ -42,7 +42,7 @@ export function periodFromMonths(start: number, text: string, months: readonly n
   const [from = 1] = months
   const position = (month: number): number => (month - from + 12) % 12
   const to = months.toSorted((a, b) => position(a) - position(b)).at(-1) ?? from
-  return { from: `${start}-${twoDigits(from)}`, to: `${start + (to < from ? 1 : 0)}-${twoDigits(to)}`, text }
+  return { from: yearMonth(start, from), to: yearMonth(start + (to < from ? 1 : 0), to), text }
 }
 
 /** A semester named by its season (2026年秋季). An autumn one may end in the next year. */
@@ -53,6 +53,6 @@ export function seasonPeriod(text: string, year: number, schedule: Schedule): St
   const [from] = sorted
   const to = sorted.at(-1)
   if (from === undefined || to === undefined) return { from: null, to: null, text }
-  const at = (month: number): string => `${year + (key(month) > 12 ? 1 : 0)}-${twoDigits(month)}`
+  const at = (month: number): string => yearMonth(year + (key(month) > 12 ? 1 : 0), month)
   return { from: at(from), to: at(to), text }
 }

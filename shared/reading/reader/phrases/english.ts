@@ -2,7 +2,7 @@ import { pattern, withFlags, words } from '../text/patterns.ts'
 import type { Span } from '../text/clauses.ts'
 import { ENGLISH_MONTH, monthOfName } from '../values/time/months.ts'
 import { type DateOrder, numericDates } from '../values/time/numericDates.ts'
-import { FULL_YEAR, twoDigits } from '../values/time/years.ts'
+import { FULL_YEAR, twoDigits, yearMonth } from '../values/time/years.ts'
 
 /** English dates. Month names must be capitalised, so that "may" and "march" stay verbs. */
 
@@ -78,16 +78,13 @@ const MIN_PERIOD_MONTHS = 5
 
 /** A period with both ends given: April 2025 – March 2026. */
 export function englishPeriod(text: string): { from: string; to: string; text: string } | null {
-  const [whole, first, from, last, to] = PERIOD.exec(text) ?? []
+  const [whole, first, from, last, to = ''] = PERIOD.exec(text) ?? []
   if (whole === undefined || first === undefined || last === undefined) return null
   // In January to December 2027 the year is that of both ends, which must then span more than one event.
   const length = monthOfName(last) - monthOfName(first)
   if (from === undefined && (length + 12) % 12 < MIN_PERIOD_MONTHS) return null
-  return {
-    from: `${from ?? Number(to) - (length < 0 ? 1 : 0)}-${twoDigits(monthOfName(first))}`,
-    to: `${to}-${twoDigits(monthOfName(last))}`,
-    text: whole,
-  }
+  const firstYear = from ?? Number(to) - (length < 0 ? 1 : 0)
+  return { from: yearMonth(firstYear, monthOfName(first)), to: yearMonth(to, monthOfName(last)), text: whole }
 }
 
 const SIGNING_VERBS = words`approved adopted agreed ratified signed prepared issued revised updated amended`

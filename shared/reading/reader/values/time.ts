@@ -1,5 +1,5 @@
 /** A time, read from its first character to its last: 6月底前, 2028年1月15日, 二季度末, 4–6 June, Christmas. */
-import { monthIndex, monthOf } from '#shared/plan/calendar/days.ts'
+import { monthOf } from '#shared/plan/calendar/days.ts'
 import { isBlankValue } from '#shared/plan/fields/fields.ts'
 import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import { memoize } from '#shared/plan/lib/memoize.ts'
@@ -15,7 +15,7 @@ import { YEAR } from './time/years.ts'
 import { isOpenAnswer } from './open.ts'
 import { beforeRemarks, isArrangement } from './remarks.ts'
 import { dateListOf, isWholeYear, type ListedDate } from './time/dateList.ts'
-import { monthsOfSpans, placeDates } from './time/placeDates.ts'
+import { ANY_YEAR, monthsOfSpans, placeDates } from './time/placeDates.ts'
 import { spellDay, TIME_RULES, type TimeConventions, type TimeToken } from './time/rules.ts'
 import { hasBalancedBrackets, MAX_TIME_LENGTH, timeTokensOf } from './time/tokens.ts'
 
@@ -31,9 +31,6 @@ export type TimeValue = {
   deadline: Deadline | null
   dates: readonly ListedDate[]
 }
-
-/** Stands in for the plan's period, so that 29 February is a date. */
-const LEAP_YEAR = { from: monthIndex(2000, 1), to: monthIndex(2000, 12) }
 
 function deadlineIn(dates: readonly ListedDate[], month: Month | undefined): Deadline | null {
   const last = dates.at(-1) ?? {}
@@ -87,12 +84,12 @@ function readTime(words: string, conventions: TimeConventions): TimeValue | null
   if (dates === null || first === undefined) return null
   // 元旦前 may be before the plan's year or at its end.
   if (first.isFestival && first.months?.[0] === 1 && first.qualifier === 'before' && !first.year) return null
-  const spans = placeDates(dates, LEAP_YEAR, 2004)
+  const spans = placeDates(dates, ANY_YEAR, 2004)
   if (spans === null) return null
   const hasMonths = (first.months ?? first.lunar) !== undefined
   const isPlaced = hasMonths && (typeof first.year === 'number' || dates.every(({ lunar }) => !lunar))
   // The months between this year and the next depend on their distance.
-  const placed = isPlaced ? (placeDates(dates, LEAP_YEAR) ?? spans) : []
+  const placed = isPlaced ? (placeDates(dates, ANY_YEAR) ?? spans) : []
   return {
     months: hasMonths || isWholeYear(first) ? monthsOfSpans(placed) : null,
     part: dates.every(({ part, endsRange }) => part === first.part && !endsRange)

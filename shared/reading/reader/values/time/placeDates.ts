@@ -47,7 +47,7 @@ function spanOf(date: ListedDate, year: number | undefined, range: MonthRange): 
 
 export const yearFrom = (from: MonthIndex): MonthRange => ({ from, to: from + 11 })
 
-/** Stands in for an unknown period. */
+/** Stands in for an unknown period. It is a leap year, so that 29 February is a date. */
 export const ANY_YEAR: MonthRange = { from: monthIndex(2000, 1), to: monthIndex(2000, 12) }
 
 /**

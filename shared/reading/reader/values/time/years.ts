@@ -34,3 +34,7 @@ export const minguoInDigits = (line: string): string =>
   )
 
 export const twoDigits = (value: number | string): string => String(value).padStart(2, '0')
+
+/** An end of a period: 2026-03. */
+export const yearMonth = (year: number | string, month: number | string): string =>
+  `${year}-${twoDigits(month)}`
