@@ -13,7 +13,7 @@ import { monthPhrases } from './phrases/dates.ts'
 import { deadlineOf } from './phrases/deadlines.ts'
 import { bareFigures, figuresIn } from './values/figures.ts'
 import { isDoubtful } from './fields/doubts.ts'
-import { overlap } from './fields/spans.ts'
+import { overlap, type Quoted, quoteSpan } from './fields/spans.ts'
 import { moneyIn } from './values/proseSums.ts'
 import { peopleIn } from './phrases/people.ts'
 import { toSimplified } from './text/toSimplified.ts'
@@ -46,10 +46,9 @@ function forcedGoal(words: string, budgets: readonly number[]): GoalReading {
   const dates = monthPhrases(words)
   const sums = moneyIn(words).filter(({ amount }) => budgets.includes(amount.value))
   const known = figuresIn(simplified)
+  const taken = [...dates, ...sums]
   const figure = [...bareFigures(simplified, known), ...known].findLast(
-    ({ start, end }) =>
-      dates.every((date) => end <= date.start || start >= date.end) &&
-      sums.every((sum) => end <= sum.start || start >= sum.end),
+    (one) => !taken.some((span) => overlap(span, one)),
   )
   const { comparator = '=', value = null, valueMax = null, unit = null } = figure ?? {}
   return {
@@ -127,20 +126,12 @@ export function markedItem(
   }
 }
 
-type Quoted = { start: number; quote: string }
-
 /** The readings of the rules that no marked range touches, and the marked ones, in the order of the text. */
-export const withMarked = <T extends Quoted>(found: T[], spans: readonly Span[], marked: T[]): T[] =>
-  spans.length === 0
-    ? found
-    : [
-        ...found.filter(({ start, quote }) =>
-          spans.every((span) => span.end <= start || span.start >= start + quote.length),
-        ),
-        ...marked,
-      ].toSorted((a, b) => a.start - b.start)
-
-const spanOf = ({ start, quote }: Quoted): Span => ({ start, end: start + quote.length })
+export function withMarked<T extends Quoted>(found: T[], spans: readonly Span[], marked: T[]): T[] {
+  if (spans.length === 0) return found
+  const untouched = found.filter((one) => !spans.some((span) => overlap(span, quoteSpan(one))))
+  return [...untouched, ...marked].toSorted((a, b) => a.start - b.start)
+}
 
 /** What stands around a date: "by the end of", 年…前. */
 const AROUND_DATE = /\b(?:by|in|on|at|before|the|end|of)\b|[\d今本年月份底前内在于到]/giu
@@ -166,7 +157,7 @@ export function entriesReplacedBy<T extends Quoted>(
 ): T[] {
   return spans.flatMap((span) => {
     const covered = others.filter((one) => {
-      const own = spanOf(one)
+      const own = quoteSpan(one)
       return (
         overlap(own, span) &&
         !saysMore(text.slice(own.start, span.start)) &&
@@ -182,10 +173,10 @@ export function entriesReplacedBy<T extends Quoted>(
 /** The first goal in the words of a replaced item takes its budget, and each its owners and time, unless it has its own. */
 export const withValuesOf = (items: readonly MonthlyItem[], goals: readonly Goal[]): Goal[] =>
   goals.map((goal) => {
-    const item = items.find((one) => overlap(spanOf(one), spanOf(goal)))
+    const item = items.find((one) => overlap(quoteSpan(one), quoteSpan(goal)))
     if (item === undefined) return goal
     const month = item.months.at(-1)
-    const isFirst = goal === goals.find((one) => overlap(spanOf(one), spanOf(item)))
+    const isFirst = goal === goals.find((one) => overlap(quoteSpan(one), quoteSpan(item)))
     // A sum that is the goal's target is no budget.
     const amount = isFirst && goals.every(({ value }) => value !== item.amount?.value) ? item.amount : null
     return {

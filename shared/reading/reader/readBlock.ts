@@ -6,7 +6,7 @@ import type { Deadline, Goal, MonthlyItem, Part, SectionKind } from '#shared/pla
 import { withCorrections } from './corrections.ts'
 import { eventEntries } from './fields/eventEntries.ts'
 import { withNamedOwners } from './fields/namedOwners.ts'
-import type { PlacedEntry } from './fields/placed.ts'
+import type { PlacedReadings } from './fields/placed.ts'
 import { withScopedFields } from './fields/scopedFields.ts'
 import { isStage } from './front/sections.ts'
 import { descendingDoubt } from './goals/doubts.ts'
@@ -17,8 +17,7 @@ import { isSmallCount, withoutGoalDeadlines, withoutTaskObjects } from './items/
 import { readItemBlock } from './items/itemBlock.ts'
 import { itemOf, type ItemReading, withDay } from './items/items.ts'
 import { readLineRow } from './tables/lineRows.ts'
-import { itemsInProse } from './items/prose.ts'
-import { markerLength } from './items/proseTask.ts'
+import { inheritedItem, itemsInProse } from './items/prose.ts'
 import { taskRecordOf } from './items/records.ts'
 import type { SchemeEvent } from './items/scheme.ts'
 import { headerColumns, isTotalRow, spacedColumns } from './phrases/columnNames.ts'
@@ -115,7 +114,7 @@ function mapStarts(reading: BlockReading, map: (start: number) => number): Block
   return { ...reading, goals: reading.goals.map(move), monthly: reading.monthly.map(move) }
 }
 
-type Entries = { readings: BlockReading; entries: PlacedEntry[] }
+type Entries = PlacedReadings<BlockReading>
 
 const keepsTwins = (block: Block, context: BlockContext): boolean =>
   context.hasRejection === true || goalLabelsIn(block.text).length > 0
@@ -314,13 +313,6 @@ function headingItems({ level }: Block, text: string, { stageMonths, part }: Blo
   )
 }
 
-/** A line of a list under 每周工作：. */
-function routineItem(text: string, recurrence: Recurrence): ItemReading {
-  const start = markerLength(text)
-  const item = itemOf(text.slice(start), { months: [], part: null })
-  return { ...item, recurrence, start, end: text.length }
-}
-
 /** The items in any block that is not itself a monthly item. */
 function proseItems(
   block: Block,
@@ -335,7 +327,9 @@ function proseItems(
   const items = itemsInProse(text, context.stageMonths, context.dateOrder, context.firstMonth).map((item) =>
     withDay(item, context.day),
   )
-  if (items.length === 0 && context.recurrence !== null) return [routineItem(text, context.recurrence)]
+  // A line of a list under 每周工作：.
+  if (items.length === 0 && context.recurrence !== null)
+    return [{ ...inheritedItem(text, []), recurrence: context.recurrence }]
   // A goal's date is its deadline and not a task.
   return block.kind === 'goal'
     ? items.filter(({ months }) => months.length === 0)

@@ -1,6 +1,7 @@
 /** 5月举办运动会，时间定在10月: a date that no reading of its block accounts for is a doubt. */
 import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
+import { overlap, quoteSpan } from './fields/spans.ts'
 import { maskAsides } from './items/bracketTimes.ts'
 import { MAX_TIMES } from './items/datedItems.ts'
 import { maskOldDates } from './items/rescheduled.ts'
@@ -72,9 +73,7 @@ export function withSecondDates<T extends { goals: Goal[]; monthly: MonthlyItem[
       entry.doubt === null &&
       monthsOf(entry).length > 0 &&
       !entry.fixed.some((name) => name === 'months' || name === 'deadline')
-    const at = isOpen
-      ? unread.findIndex(({ start, end }) => start < entry.start + entry.quote.length && entry.start < end)
-      : -1
+    const at = isOpen ? unread.findIndex((one) => overlap(one, quoteSpan(entry))) : -1
     // Each date is asked about once.
     return at < 0
       ? entry

@@ -19,9 +19,11 @@ import { assignFields } from './assignFields.ts'
 import {
   isProseBlock,
   type PlacedEntry,
+  type PlacedReadings,
   placeAll,
   readAroundTails,
   type Readings,
+  withEntries,
   withLabelledEntries,
 } from './placed.ts'
 import { hasSentence, isFieldOf } from './readFields.ts'
@@ -126,7 +128,7 @@ export function withFields<T extends Readings>(
   block: Block,
   context: TimeConventions & { below: string; isPast: boolean },
   read: (block: Block) => T,
-): { readings: T; entries: PlacedEntry[] } {
+): PlacedReadings<T> {
   const text = block.text + context.below
   const whole = read(block)
   const hasEntries = whole.goals.length + whole.monthly.length > 0
@@ -150,7 +152,5 @@ export function withFields<T extends Readings>(
     const reading = isCut ? asQuoted(named, block, whole) : named.reading
     return { ...named, reading }
   })
-  const goals = entries.flatMap(({ reading }) => ('metric' in reading ? reading : []))
-  const monthly = entries.flatMap(({ reading }) => ('task' in reading ? reading : []))
-  return { readings: { ...found.readings, goals, monthly }, entries }
+  return withEntries(found.readings, entries)
 }

@@ -2,14 +2,14 @@
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { fieldsIn, isBlankValue, type LabelledField, tailsIn } from '#shared/plan/fields/fields.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import { saysPending, itemOf, NO_ITEM_CONTEXT } from '../items/items.ts'
+import { saysPending } from '../items/items.ts'
 import { type SchemeEvent, timeOfLine, slicedWords } from '../items/scheme.ts'
 import { ownersInCell } from '../phrases/people.ts'
 import { timesIn } from '../phrases/times.ts'
 import { whenOf } from '../phrases/when.ts'
 import type { TimeConventions } from '../values/time.ts'
 import { described } from './applyFields.ts'
-import type { PlacedEntry, Readings } from './placed.ts'
+import { type PlacedReadings, proseItemOf, type Readings } from './placed.ts'
 import { isClock, isFieldOf } from './readFields.ts'
 import { parseField } from './values.ts'
 import { withValues } from './withValues.ts'
@@ -34,25 +34,17 @@ export const isEventLine = ({ marks = [] }: Block, event: SchemeEvent | null): e
 export function eventEntries(
   block: Block,
   context: TimeConventions & { event: SchemeEvent | null },
-): { readings: Readings & { hasLostDash: false; columns: null }; entries: PlacedEntry[] } | null {
+): PlacedReadings<Readings & { hasLostDash: false; columns: null }> | null {
   const { id, text } = block
   const { event } = context
   if (!isEventLine(block, event) || text.trim() === '') return null
   const owners = event.owners && slicedWords(event.owners)
   const time = timeField(block, context)
   const later = fieldsIn(text).filter((one) => one.start >= time.to && isFieldOf('monthlyItem', text, one))
-  const { end: _end, ...empty } = itemOf('', NO_ITEM_CONTEXT)
   const item: MonthlyItem = {
-    ...empty,
-    block: id,
-    start: time.start,
-    quote: text.slice(time.start),
-    source: 'prose',
+    ...proseItemOf(id, time.start, text.slice(time.start), ''),
     task: slicedWords(event.name),
     pending: saysPending(text.slice(time.from, time.to)),
-    doubt: null,
-    expected: null,
-    fixed: [],
     ...(owners && !isBlankValue(owners) && { ...ownersInCell(owners), words: { owners } }),
   }
   const tails = tailsIn(text)

@@ -4,7 +4,7 @@ import { memoizeRecent } from '#shared/plan/lib/memoize.ts'
 import { givenName, type OwnerAnswer } from '#shared/plan/decisions/owners.ts'
 import { isInWord } from '../phrases/knownNames.ts'
 import { areGuessedOwners } from './guesses.ts'
-import type { PlacedEntry, Readings } from './placed.ts'
+import { type PlacedEntry, type PlacedReadings, type Readings, withEntries } from './placed.ts'
 import { kindOf, quoteSpan, type Reading, sentenceAround, separatorFor } from './spans.ts'
 
 /** A text with spaces for its labelled fields, whose owners some row has already. Each row of a block asks for it. */
@@ -82,9 +82,9 @@ function withOwners(text: string, placed: PlacedEntry, names: readonly string[])
 /** A block's entries with the owners that its `answers` give them. */
 export function withNamedOwners<T extends Readings>(
   text: string,
-  found: { readings: T; entries: PlacedEntry[] },
+  found: PlacedReadings<T>,
   answers: readonly OwnerAnswer[],
-): { readings: T; entries: PlacedEntry[] } {
+): PlacedReadings<T> {
   if (answers.length === 0) return found
   const rows = found.entries.map(({ reading }) => reading)
   const byRow = Map.groupBy(
@@ -94,7 +94,5 @@ export function withNamedOwners<T extends Readings>(
   const entries = found.entries.map((one) =>
     withOwners(text, one, [...new Set(byRow.get(one.reading)?.map(({ name }) => name))]),
   )
-  const goals = entries.flatMap(({ reading }) => ('metric' in reading ? reading : []))
-  const monthly = entries.flatMap(({ reading }) => ('task' in reading ? reading : []))
-  return { readings: { ...found.readings, goals, monthly }, entries }
+  return withEntries(found.readings, entries)
 }

@@ -23,6 +23,15 @@ import { parseField } from './values.ts'
 export type Readings = { goals: Goal[]; monthly: MonthlyItem[] }
 /** An entry with the range of its own words, the spans of its values, and the tails that follow it. */
 export type PlacedEntry = Span & { reading: Reading; spans: FieldSpans; tails: Tail[] }
+/** A block's readings, and the same goals and items with their places. */
+export type PlacedReadings<T extends Readings> = { readings: T; entries: PlacedEntry[] }
+
+/** Replaces the goals and items of `readings` by those of `entries`. */
+export function withEntries<T extends Readings>(readings: T, entries: PlacedEntry[]): PlacedReadings<T> {
+  const goals = entries.flatMap(({ reading }) => ('metric' in reading ? reading : []))
+  const monthly = entries.flatMap(({ reading }) => ('task' in reading ? reading : []))
+  return { readings: { ...readings, goals, monthly }, entries }
+}
 
 export const isProseBlock = ({ kind }: Block): boolean => kind !== 'monthlyItem' && kind !== 'cell'
 
@@ -70,7 +79,7 @@ export function readAroundTails<T extends Readings>(
   text: string,
   tails: readonly Tail[],
   read: (block: Block) => T,
-): { readings: T; entries: PlacedEntry[] } {
+): PlacedReadings<T> {
   const { rest, kept } = cutOut(
     block,
     tails.flatMap((tail) => cutsOf(text, tail)),
@@ -147,28 +156,19 @@ function withTargetGoal(
   return [...entries.filter(stays), { ...span, reading, spans: { ...found?.spans, target: [] }, tails: [] }]
 }
 
+/** The item that `words` give, for a quote in prose. */
+export function proseItemOf(block: Block['id'], start: number, quote: string, words: string): MonthlyItem {
+  const { end: _end, ...item } = itemOf(words, NO_ITEM_CONTEXT)
+  return { ...item, block, start, quote, source: 'prose', doubt: null, expected: null, fixed: [] }
+}
+
 /** 例会（频次：每月三次）: a time makes a task of its sentence, and so does a field of its own. */
 export function labelledItem({ id, text }: Block, sentence: Span): PlacedEntry {
-  const start = sentence.start + markerLength(text.slice(sentence.start, sentence.end))
-  const quote = text.slice(start, sentence.end)
-  const { end: _end, ...item } = itemOf(quote.replace(/^[一二三四五六七八九十]是/u, ''), NO_ITEM_CONTEXT)
-  const reading: MonthlyItem = {
-    ...item,
-    block: id,
-    start,
-    quote,
-    source: 'prose',
-    doubt: null,
-    expected: null,
-    fixed: [],
-  }
-  return {
-    start,
-    end: sentence.end,
-    reading,
-    spans: statedSpans(text.slice(0, sentence.end), reading),
-    tails: [],
-  }
+  const { end } = sentence
+  const start = sentence.start + markerLength(text.slice(sentence.start, end))
+  const quote = text.slice(start, end)
+  const reading = proseItemOf(id, start, quote, quote.replace(/^[一二三四五六七八九十]是/u, ''))
+  return { start, end, reading, spans: statedSpans(text.slice(0, end), reading), tails: [] }
 }
 
 const DEADLINE_LABELS = new Set(Object.values(FIELD_LABELS).flatMap(({ due, ownDue }) => [due, ownDue]))

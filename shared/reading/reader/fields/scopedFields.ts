@@ -12,7 +12,14 @@ import {
 } from '#shared/plan/fields/fields.ts'
 import { sentencesIn, type Span } from '../text/clauses.ts'
 import { described, withFields } from './applyFields.ts'
-import { cutOut, labelledItem, type PlacedEntry, type Readings } from './placed.ts'
+import {
+  cutOut,
+  labelledItem,
+  type PlacedEntry,
+  type PlacedReadings,
+  type Readings,
+  withEntries,
+} from './placed.ts'
 import { type FieldSpans, kindOf, overlap, quoteSpan } from './spans.ts'
 import { FIELDS_OF } from './values.ts'
 import { withValues } from './withValues.ts'
@@ -61,7 +68,7 @@ export function withScopedFields<T extends Readings>(
   block: Block,
   context: Parameters<typeof withFields>[1],
   read: (block: Block) => T,
-): { readings: T; entries: PlacedEntry[] } {
+): PlacedReadings<T> {
   const fields = fieldsIn(block.text).filter(({ scope }) => scope)
   if (fields.length === 0 || fields.length > MAX_SCOPED) return withFields(block, context, read)
   const { rest, kept } = cutOut(block, fieldDeletions(block.text, fields))
@@ -106,7 +113,5 @@ export function withScopedFields<T extends Readings>(
   })
   if (found.length > readings.goals.length + readings.monthly.length)
     entries.sort((a, b) => a.start - b.start)
-  const goals = entries.flatMap(({ reading }) => ('metric' in reading ? reading : []))
-  const monthly = entries.flatMap(({ reading }) => ('task' in reading ? reading : []))
-  return { readings: { ...readings, goals, monthly }, entries }
+  return withEntries(readings, entries)
 }

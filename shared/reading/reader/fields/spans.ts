@@ -19,7 +19,8 @@ export type Reading = Goal | MonthlyItem
 export type FieldSpans = Partial<Record<FieldName, (Span & { label?: number })[]>>
 
 export const kindOf = (reading: Reading): EntryKind => ('metric' in reading ? 'goal' : 'monthlyItem')
-export const quoteSpan = ({ start, quote }: Reading): Span => ({ start, end: start + quote.length })
+export type Quoted = Pick<Reading, 'start' | 'quote'>
+export const quoteSpan = ({ start, quote }: Quoted): Span => ({ start, end: start + quote.length })
 export const overlap = (a: Span, b: Span): boolean => a.start < b.end && b.start < a.end
 
 /** Whether a reading has a value for a field. */

@@ -219,7 +219,7 @@ function undatedItems(
 }
 
 /** An undated sentence as a task in the months of its paragraph or stage. */
-function inheritedItem(sentence: string, months: readonly number[]): ItemReading {
+export function inheritedItem(sentence: string, months: readonly number[]): ItemReading {
   const start = markerLength(sentence)
   return {
     ...itemOf(sentence.slice(start), { months, part: null }),

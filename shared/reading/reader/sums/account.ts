@@ -7,7 +7,7 @@ import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Budget, Goal, Plan, Sum, TotalSum } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { decisionOn, type Decisions } from '#shared/plan/decisions/decisions.ts'
-import type { Reading } from '../fields/spans.ts'
+import { overlap, quoteSpan, type Reading } from '../fields/spans.ts'
 import { withCheckedBalance } from './balance.ts'
 import { claimsOf } from './claims.ts'
 import { isDoubtful } from '../fields/doubts.ts'
@@ -66,11 +66,10 @@ const withoutBudget = memoizeWeak((entry: Reading): Reading => {
 })
 
 /** The 40人 of a cost of 300元×40人 is no goal. */
-const isFactorOf = (cost: Sum, { amount, start, quote, value, unit }: Goal): boolean =>
-  !amount &&
-  start < cost.start + cost.quote.length &&
-  cost.start < start + quote.length &&
-  cost.quote.split(/\s*[×xX*＊]\s*/u).includes(`${value}${unit}`)
+const isFactorOf = (cost: Sum, goal: Goal): boolean =>
+  !goal.amount &&
+  overlap(quoteSpan(goal), quoteSpan(cost)) &&
+  cost.quote.split(/\s*[×xX*＊]\s*/u).includes(`${goal.value}${goal.unit}`)
 
 /** What the account makes of the entries that it changes; null for one that was only a misread sum. */
 function correctedEntries(

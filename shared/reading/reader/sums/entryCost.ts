@@ -2,14 +2,14 @@ import { planRange } from '#shared/plan/calendar/spans.ts'
 import { times } from '#shared/plan/numbering/numerals.ts'
 import type { Amount, Plan } from '#shared/plan/plan.ts'
 import { isDoubtful } from '../fields/doubts.ts'
-import type { Reading } from '../fields/spans.ts'
+import { overlap, quoteSpan, type Reading } from '../fields/spans.ts'
 import { parseMoney } from '../values/money.ts'
 import { timesPaid } from './repeats.ts'
 
 /** One sentence can be read as a goal and an item, or as several items, which all carry its budget. */
 export function isSameBudget(one: Reading, other: Reading): boolean {
   if (!one.amount) return one.words?.budget === other.words?.budget && Boolean(other.amount)
-  const overlaps = one.start < other.start + other.quote.length && other.start < one.start + one.quote.length
+  const overlaps = overlap(quoteSpan(one), quoteSpan(other))
   return overlaps && one.amount.value === other.amount?.value && one.amount.per === other.amount.per
 }
 
