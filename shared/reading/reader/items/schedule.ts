@@ -1,5 +1,6 @@
 /** Splits a line into tasks, and finds lists that are schedules although no heading says so. */
 import { tailsIn } from '#shared/plan/fields/fields.ts'
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { typedNumber, type TypedNumber } from '#shared/plan/numbering/numbering.ts'
 import { numeralValue } from '#shared/plan/numbering/numerals.ts'
 import type { SourceLine } from '../text/lines.ts'
@@ -19,6 +20,11 @@ const NUMBER_STYLES: readonly RegExp[] = [
   /[（(]?(?<!\d)(\d{1,2})[)）]/gu,
   /([①②③④⑤⑥⑦⑧⑨⑩])/gu,
 ]
+
+export function splitAt(text: string, offsets: readonly number[]): string[] {
+  const starts = offsets[0] === 0 ? offsets : [0, ...offsets]
+  return starts.map((start, index) => text.slice(start, starts[index + 1]))
+}
 
 /** 1、开会 2、春游: the offsets of the numbers that count on from the one that starts the line. */
 function innerNumberStarts(text: string): number[] {
@@ -47,13 +53,8 @@ const SEPARATING_SPACE = withFlags('g', pattern`${WORD_END}[ \u3000]+${WORD_STAR
 /** 春节联欢会 登塔比赛: splits tasks at spaces, which is what the lines of a copied cell turn into. */
 export function splitAtSpaces(text: string): string[] {
   if (/[，,。；;]/u.test(text)) return [text]
-  const pieces: string[] = []
-  let from = 0
-  for (const { index, 0: space } of text.matchAll(SEPARATING_SPACE)) {
-    pieces.push(text.slice(from, index + space.length))
-    from = index + space.length
-  }
-  pieces.push(text.slice(from))
+  const starts = Array.from(text.matchAll(SEPARATING_SPACE), ({ index, 0: space }) => index + space.length)
+  const pieces = splitAt(text, starts)
   const lengths = pieces.map((piece) => piece.trim().length)
   const areTasks = lengths.every((length) => length >= 2) && lengths.some((length) => length >= 4)
   return areTasks && text.length >= 3.3 * pieces.length ? pieces : [text]
@@ -130,8 +131,7 @@ export function splitTasks(text: string): string[] {
     const end = colon.index + colon[0].length
     return [text.slice(0, end), ...splitTasks(text.slice(end))]
   }
-  const starts = [0, ...innerNumberStarts(text)]
-  return starts.map((start, index) => text.slice(start, starts[index + 1]))
+  return splitAt(text, innerNumberStarts(text))
 }
 
 /** A list is a schedule if this many of its lines, and at least half, start with a month. */
@@ -157,31 +157,23 @@ export function monthListLines(lines: readonly SourceLine[], monthNumbers: Month
     isMonthNumber(monthNumbers, index) ? null : typedNumber(text),
   )
   const found = new Map<number, 'tasks' | 'months'>()
-  let list: DatedLine[] = []
-  let lastNumber = 0
-  const closeList = (): void => {
-    const dated = list.filter(({ month }) => month > 0)
+  // The lines of a deeper list neither belong to a list nor end it.
+  const outer = [...lines.keys()].filter((index) => numbers[index]?.level !== 4)
+  const countsOn = (next: number, last: number): boolean =>
+    numbers[next]?.level === 3 &&
+    numbers[last]?.level === 3 &&
+    numbers[next].value === numbers[last].value + 1
+  for (const list of splitRuns(outer, countsOn).filter(({ length }) => length >= MIN_DATED_LINES)) {
+    const months = list.map((index) =>
+      numbers[index] ? monthAfterNumber(lines[index]?.text ?? '', numbers[index]) : 0,
+    )
+    const dated = months.filter((month) => month > 0)
     const countsMonths =
       list.length >= MIN_CONSECUTIVE_MONTHS &&
-      list.every(
-        ({ month }, at) => month > 0 && (at === 0 || month === ((list[at - 1]?.month ?? 0) % 12) + 1),
-      )
+      months.every((month, at) => month > 0 && (at === 0 || month === ((months[at - 1] ?? 0) % 12) + 1))
     if (dated.length >= MIN_DATED_LINES && dated.length * 2 >= list.length)
-      for (const { index } of list) found.set(index, countsMonths ? 'months' : 'tasks')
-    list = []
+      for (const index of list) found.set(index, countsMonths ? 'months' : 'tasks')
   }
-  for (const [index, { text }] of lines.entries()) {
-    const number = numbers[index] ?? null
-    if (number?.level === 3) {
-      if (number.value !== lastNumber + 1) closeList()
-      lastNumber = number.value
-      list.push({ index, month: monthAfterNumber(text, number) })
-    } else if (number === null || number.level < 3) {
-      closeList()
-      lastNumber = 0
-    }
-  }
-  closeList()
   for (const index of [...tasksNumberedAsHeadings(lines, numbers), ...monthParagraphs(lines, numbers)])
     found.set(index, 'tasks')
   return found

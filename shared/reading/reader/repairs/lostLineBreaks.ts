@@ -1,7 +1,7 @@
 /** Splits a plan that was copied as one long line at its headings, months and list numbers. */
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { isTitle } from '../front/sections.ts'
-import { LEADING_BULLET, splitAtSpaces } from '../items/schedule.ts'
+import { LEADING_BULLET, splitAt, splitAtSpaces } from '../items/schedule.ts'
 import { spacedColumns } from '../phrases/columnNames.ts'
 import type { SourceLine } from '../text/lines.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
@@ -75,11 +75,6 @@ function headingStarts(text: string, style: RegExp, last: number): number[] {
   const [first = 0] = starts
   const min = last > 0 || HEADING_WITH_LIST.test(text.slice(first, first + 100)) ? 1 : 2
   return starts.length >= min ? starts : []
-}
-
-function splitAt(text: string, offsets: readonly number[]): string[] {
-  const starts = offsets[0] === 0 ? offsets : [0, ...offsets]
-  return starts.map((start, index) => text.slice(start, starts[index + 1]))
 }
 
 /** …12月 联欢会 以上活动由工会组织，…。: a sentence after the last month. */

@@ -3,7 +3,7 @@
  * A total that differs has their sum as `parts`. If it agrees only with the unclear sums among them, those are
  * counted.
  */
-import { ceilingOf, type Period } from '#shared/plan/plan.ts'
+import { type Amount, ceilingOf, type Period } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { toSimplified } from '../text/toSimplified.ts'
@@ -22,6 +22,7 @@ import { wholeTitle } from './wholeTitle.ts'
 
 const valueOf = ({ amount }: SumAccount): number => ceilingOf(amount)
 const totalOf = (accounts: readonly SumAccount[]): number => sum(accounts.map(valueOf))
+const amountsOf = (accounts: readonly SumAccount[]): Amount[] => accounts.map(({ amount }) => amount)
 /** 约 allows for rounding by this share. */
 const ROUNDING = 0.1
 
@@ -142,6 +143,7 @@ function partsOf(
 }
 
 const isCounted = ({ role }: SumAccount): boolean => role === 'counted'
+const isCost = (one: SumAccount): boolean => isCounted(one) && one.entries.length === 0
 /** A cost that a member said repeats a row's budget is still a part of its list's total. */
 const isListed = (one: SumAccount): boolean =>
   isCounted(one) || (one.role === 'subtotal' && one.isDecided && one.found.shape === 'plain')
@@ -208,11 +210,7 @@ export function checkTotals(scope: readonly SumAccount[], all: readonly SumAccou
     const [likeliest] = partsOf(scope, index, isLine)
     if (completed) for (const part of completed) part.role = 'counted'
     else if (!isChecked) continue
-    else if (likeliest)
-      account.parts = add(
-        likeliest.map(({ amount }) => amount),
-        account.amount.unit,
-      )
+    else if (likeliest) account.parts = add(amountsOf(likeliest), account.amount.unit)
     // Otherwise it could be counted in place of the lines that a member left out.
     else if (partsOf(scope, index, isDismissed).length > 0) continue
     else if (!all.some((one) => one.role === 'stated' && valueOf(one) === valueOf(account)))
@@ -225,7 +223,7 @@ export function checkTotals(scope: readonly SumAccount[], all: readonly SumAccou
  * a total of those above, and several totals of which none covers the rest.
  */
 export function doubtByTotals(scope: readonly SumAccount[]): void {
-  const costs = scope.filter((one) => isCounted(one) && one.entries.length === 0)
+  const costs = scope.filter(isCost)
   // An answer about a total does not decide the lines around it.
   const totals = scope.filter(
     (one) =>
@@ -238,7 +236,7 @@ export function doubtByTotals(scope: readonly SumAccount[]): void {
   if (second) for (const one of totals) if (!one.parts && !one.isDecided) leaveOut(one, 'overall')
   if (total && !second && scope.indexOf(first) < scope.indexOf(total))
     for (const one of scope.slice(scope.indexOf(total)))
-      if (isCounted(one) && one.entries.length === 0 && !one.isDecided) leaveOut(one, 'unclear')
+      if (isCost(one) && !one.isDecided) leaveOut(one, 'unclear')
   if (
     !total &&
     costs.length > 2 &&
@@ -298,7 +296,7 @@ function coversOthers(one: SumAccount, others: readonly SumAccount[]): boolean {
 
 /** A sentence among the costs may be about all of them. It is left for the author, because adding it would double the total. */
 export function doubtOverall(scope: readonly SumAccount[]): void {
-  const costs = scope.filter((one) => isCounted(one) && one.entries.length === 0)
+  const costs = scope.filter(isCost)
   const isOverall = (one: SumAccount): boolean =>
     namesNoPurpose(one) ||
     (one === costs[0] && coversOthers(one, costs.slice(1))) ||
@@ -310,7 +308,7 @@ export function doubtOverall(scope: readonly SumAccount[]): void {
 
 /** The sentences around a table of costs mostly repeat or explain its figures. */
 export function doubtProseBesideRows(scope: readonly SumAccount[]): void {
-  const costs = scope.filter((one) => isCounted(one) && one.entries.length === 0)
+  const costs = scope.filter(isCost)
   if (!costs.some(({ line }) => line.isRow)) return
   for (const one of costs) if (!one.line.isRow && !one.isDecided) leaveOut(one, 'unclear')
 }
@@ -325,7 +323,7 @@ const isOffered = ({ role, reason, found, line, isDecided }: SumAccount): boolea
 /** Without a sentence that states the budget, the 合计 of the budget section is that, if there is only one candidate. */
 export function promoteGrandTotal(accounts: readonly SumAccount[]): void {
   if (accounts.some(({ role }) => role === 'stated')) return
-  const costs = accounts.filter(({ role, entries }) => role === 'counted' && entries.length === 0)
+  const costs = accounts.filter(isCost)
   const mayBeGrand = (one: SumAccount): boolean =>
     one.found.shape === 'total'
       ? one.line.topic === 'budget' || (one.line.isRow && agrees(one, costs))
@@ -356,8 +354,5 @@ export function promoteGrandTotal(accounts: readonly SumAccount[]): void {
   const listed = accounts.filter((one) => isListed(one) && one.entries.length === 0)
   const readings = [costs.filter(inCurrency), lines, listed, accounts.filter(isCounted)]
   if (lines.length > 0 && !readings.some((parts) => agrees(grand, parts)))
-    grand.parts = add(
-      lines.map(({ amount }) => amount),
-      grand.amount.unit,
-    )
+    grand.parts = add(amountsOf(lines), grand.amount.unit)
 }
