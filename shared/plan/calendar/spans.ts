@@ -1,5 +1,6 @@
 /** Places the typed plan's months, which have no year, on calendar days. */
 import { ENGLISH_MONTHS } from '../blocks/lang.ts'
+import { splitRuns } from '../lib/splitRuns.ts'
 import { narrow, numeralValue } from '../numbering/numerals.ts'
 import type { Goal, Month, MonthlyItem, Part, Plan } from '../plan.ts'
 import { firstMonth, yearShifts } from './term.ts'
@@ -169,13 +170,9 @@ function impliedDays(
 
 /** The runs of consecutive months. */
 export function monthRuns(months: readonly MonthIndex[]): MonthRange[] {
-  const runs: MonthRange[] = []
-  for (const month of months.toSorted((a, b) => a - b)) {
-    const run = runs.at(-1)
-    if (run !== undefined && month - run.to <= 1) run.to = month
-    else runs.push({ from: month, to: month })
-  }
-  return runs
+  const sorted = months.toSorted((a, b) => a - b)
+  const runs = splitRuns(sorted, (next, last) => next - last <= 1)
+  return runs.map((run) => ({ from: run[0], to: run.at(-1) ?? run[0] }))
 }
 
 /** Nothing is scheduled for longer, so that a mistyped year cannot give thousands of repeats. */

@@ -50,6 +50,8 @@ export type Finding = { block: BlockId; quote: string } & (
 )
 export type FindingKind = Finding['kind']
 
+const findingIf = (isFound: boolean, finding: Finding): Finding[] => (isFound ? [finding] : [])
+
 /** Festivals with a fixed month, by the words that name them; the lunar ones move with the year (lunar.ts). */
 const FESTIVAL_MONTH: Readonly<Record<string, number>> = {
   元旦: 1,
@@ -101,9 +103,9 @@ function headFindings(plan: Plan, blocks: readonly Block[]): Finding[] {
   const hasYear = /\d{3}|[〇零一二三四五六七八九]{3}/u.test(plan.period.text ?? '')
   const dated = lacksPeriod && !hasYear ? itemWithYear(plan, blocks) : null
   return [
-    ...((plan.title ?? '').trim() === '' ? [{ kind: 'no-title' as const, ...place }] : []),
-    ...(lacksPeriod && !hasYear ? [{ kind: 'no-period' as const, ...place }] : []),
-    ...(lacksPeriod && hasYear && plan.monthly.length > 0 ? [{ kind: 'no-months' as const, ...place }] : []),
+    ...findingIf((plan.title ?? '').trim() === '', { kind: 'no-title', ...place }),
+    ...findingIf(lacksPeriod && !hasYear, { kind: 'no-period', ...place }),
+    ...findingIf(lacksPeriod && hasYear && plan.monthly.length > 0, { kind: 'no-months', ...place }),
     ...(dated ? [{ kind: 'year-in-text' as const, block: dated.block, quote: dated.quote }] : []),
   ]
 }
@@ -115,15 +117,12 @@ function goalFindings({ goals }: Plan): Finding[] {
     const { block, quote, doubt, source } = goal
     const all = byBlock.get(block) ?? []
     const isFirst = source === 'block' && all[0] === goal
-    const lacks = (test: (one: Goal) => boolean): boolean => isFirst && all.every(test)
+    const lacksDeadline = isFirst && all.every(({ deadline, words }) => deadline === null && !words?.due)
+    const lacksOwner = isFirst && all.every(({ owners, words }) => owners.length === 0 && !words?.owners)
     return [
-      ...(doubt === null ? [] : [{ kind: 'doubt' as const, block, quote }]),
-      ...(lacks(({ deadline, words }) => deadline === null && !words?.due)
-        ? [{ kind: 'goal-no-deadline' as const, block, quote }]
-        : []),
-      ...(lacks(({ owners, words }) => owners.length === 0 && !words?.owners)
-        ? [{ kind: 'goal-no-owner' as const, block, quote }]
-        : []),
+      ...findingIf(doubt !== null, { kind: 'doubt', block, quote }),
+      ...findingIf(lacksDeadline, { kind: 'goal-no-deadline', block, quote }),
+      ...findingIf(lacksOwner, { kind: 'goal-no-owner', block, quote }),
     ]
   })
 }
@@ -140,13 +139,13 @@ function itemFindings(plan: Plan): Finding[] {
     const [month] = months
     const right = missedMonth(plan, item)
     return [
-      ...(doubt === null ? [] : [{ kind: 'doubt' as const, block, quote }]),
-      ...(outside.length === 0 ? [] : [{ kind: 'month-outside' as const, block, quote, months: outside }]),
+      ...findingIf(doubt !== null, { kind: 'doubt', block, quote }),
+      ...findingIf(outside.length > 0, { kind: 'month-outside', block, quote, months: outside }),
       ...(right !== null && festival !== null && month !== undefined
         ? [{ kind: 'festival-month' as const, block, quote, festival, month, right }]
         : []),
-      ...(namedDays(item) === 'unread' ? [{ kind: 'days-unread' as const, block, quote }] : []),
-      ...(pending && !isAnswered(item) ? [{ kind: 'pending' as const, block, quote }] : []),
+      ...findingIf(namedDays(item) === 'unread', { kind: 'days-unread', block, quote }),
+      ...findingIf(pending && !isAnswered(item), { kind: 'pending', block, quote }),
     ]
   })
 }
@@ -188,9 +187,9 @@ function differingFigures({ goals }: Plan): Finding[] {
 
 /** Blocks with a masked year (20xx年), each counted once. */
 const maskedYears = (blocks: readonly Block[]): Finding[] =>
-  blocks.flatMap(({ id, text }): Finding[] => {
-    return maskedYearIn(text) !== null ? [{ kind: 'masked-year', block: id, quote: text }] : []
-  })
+  blocks.flatMap(({ id, text }) =>
+    findingIf(maskedYearIn(text) !== null, { kind: 'masked-year', block: id, quote: text }),
+  )
 
 const staleYears = ({ period }: Plan, blocks: readonly Block[]): Finding[] =>
   blocks.flatMap(({ id, text, level, monthHeading }): Finding[] => {
@@ -247,10 +246,8 @@ function blockFindings(front: Front, blocks: readonly Block[]): Finding[] {
       !asked.includes('篇') &&
       standardNumber(number).trim() !== standardNumber(asked).trim()
     return [
-      ...(twin ? [{ kind: 'twin' as const, block: id, quote: text }] : []),
-      ...(differs
-        ? [{ kind: 'number-differs' as const, block: id, quote: `${number}${text}`, drawn: asked }]
-        : []),
+      ...findingIf(twin, { kind: 'twin', block: id, quote: text }),
+      ...findingIf(differs, { kind: 'number-differs', block: id, quote: `${number}${text}`, drawn: asked }),
     ]
   })
 }

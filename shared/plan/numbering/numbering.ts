@@ -95,13 +95,12 @@ export const numberAttributes = (number: string): Record<string, string> => ({
 /** The value of a typed number; a plan has few distinct ones. */
 const standingValue = memoize((number) => typedNumber(number)?.value ?? null)
 
+const sameList = (a: readonly number[] | undefined, b: readonly number[] | undefined): boolean =>
+  a === b || a?.join() === b?.join()
+
 export const sameRun = (a: Block | undefined, b: Block): boolean =>
-  a !== undefined &&
-  a.kind === b.kind &&
-  (b.kind === 'goal' ||
-    (b.kind === 'monthlyItem' &&
-      (a.months === b.months || a.months?.join() === b.months?.join()) &&
-      !b.monthHeading))
+  a?.kind === b.kind &&
+  (b.kind === 'goal' || (b.kind === 'monthlyItem' && sameList(a.months, b.months) && !b.monthHeading))
 
 /**
  * Numbers and month headings of all blocks, in one pass. A number that is in the source is drawn as
@@ -142,9 +141,6 @@ export function blockLabels(front: Pick<Front, 'numbering'>, blocks: readonly Bl
   })
 }
 
-const sameList = (a: readonly number[] | undefined, b: readonly number[] | undefined): boolean =>
-  a === b || a?.join() === b?.join()
-
 /** Whether numbers and month headings of two texts of one language are drawn alike: blocks of the same ids and kinds, whatever their words. */
 function isSameShape(before: readonly Block[], after: readonly Block[]): boolean {
   if (before.length !== after.length) return false
@@ -166,21 +162,12 @@ function isSameShape(before: readonly Block[], after: readonly Block[]): boolean
 
 /** `blockLabels` that remembers the last text: while its shape stays the same, it gives the same array again. */
 export function memoizedBlockLabels(): (front: Front, blocks: readonly Block[]) => readonly BlockLabel[] {
-  let last: {
-    numbering: readonly string[]
-    lang: Plan['lang']
-    blocks: readonly Block[]
-    labels: readonly BlockLabel[]
-  } | null = null
+  let last: { style: string; blocks: readonly Block[]; labels: readonly BlockLabel[] } | null = null
   return (front, blocks) => {
-    const lang = langOfBlocks(blocks)
-    const isSame =
-      last !== null &&
-      last.lang === lang &&
-      last.numbering.join() === front.numbering.join() &&
-      isSameShape(last.blocks, blocks)
-    const labels = isSame && last !== null ? last.labels : blockLabels(front, blocks)
-    last = { numbering: front.numbering, lang, blocks, labels }
+    const style = `${langOfBlocks(blocks)} ${front.numbering.join()}`
+    const labels =
+      last?.style === style && isSameShape(last.blocks, blocks) ? last.labels : blockLabels(front, blocks)
+    last = { style, blocks, labels }
     return labels
   }
 }
