@@ -3,8 +3,7 @@ import { readingDecision } from '#shared/plan/decisions/parts.ts'
 import type { BudgetEntry } from '#shared/reading/budget/total.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
 import { choicesOf } from './choices.ts'
-import { entryPlace } from './entryPlace.ts'
-import { type QuestionAnswer, confirming, type QuestionOf } from './question.ts'
+import { type QuestionAnswer, confirming, entryPlace, type QuestionOf } from './question.ts'
 
 /** A second date in a sentence is seldom the row's own, and work.ts asks about a reworded line. */
 export const hasOpenDoubt = ({ doubt }: BudgetEntry): boolean =>

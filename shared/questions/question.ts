@@ -4,6 +4,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import type { Amount, LeftOutSum, Plan, Sum } from '#shared/plan/plan.ts'
 import type { BudgetEntry } from '#shared/reading/budget/total.ts'
 import type { Span } from '#shared/reading/reader/text.ts'
+import type { TaskRow } from '#shared/reading/table/table.ts'
 import type { Change } from '#shared/writing/change/change.ts'
 import type { EntryRef, Operation } from '#shared/writing/operations.ts'
 import type { Decision } from '#shared/plan/decisions/decision.ts'
@@ -24,6 +25,15 @@ export type QuestionPlace = {
 /** `figure` is where the sum stands in `quote`. */
 export type SumPlace = QuestionPlace & { sum: Sum; figure: Span }
 export type EntryPlace = QuestionPlace & { entry: BudgetEntry; ref: EntryRef }
+
+export const entryPlace = ({ key, entry, block, kind, index }: TaskRow): EntryPlace => ({
+  block,
+  start: entry.start,
+  quote: entry.quote,
+  row: key,
+  entry,
+  ref: { block, kind, index },
+})
 
 export type Question =
   /** Whether a sum counts. */

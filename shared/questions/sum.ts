@@ -3,8 +3,7 @@ import type { LeftOutSum, Sum } from '#shared/plan/plan.ts'
 import { isDoubtful } from '#shared/reading/reader/entries.ts'
 import { mayBeForeign } from '#shared/reading/reader/sums.ts'
 import type { TaskRow, TaskTable } from '#shared/reading/table/table.ts'
-import { entryPlace } from './entryPlace.ts'
-import type { QuestionAnswer, QuestionOf, ReadPlan, SumPlace } from './question.ts'
+import { entryPlace, type QuestionAnswer, type QuestionOf, type ReadPlan, type SumPlace } from './question.ts'
 import { inOrder, tableLineKey, placeSums } from './sumPlaces.ts'
 
 /** The row whose budget each sum would be. The sum is in the row's block or table row, or in a line below. */

@@ -2,8 +2,7 @@
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { readingDecision } from '#shared/plan/decisions/parts.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
-import { entryPlace } from './entryPlace.ts'
-import { type QuestionAnswer, confirming, type QuestionOf } from './question.ts'
+import { type QuestionAnswer, confirming, entryPlace, type QuestionOf } from './question.ts'
 
 export const workQuestions = ({ rows }: TaskTable): QuestionOf<'work'>[] =>
   rows
