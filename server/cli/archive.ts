@@ -9,7 +9,7 @@ import { ArchiveError, type ArchiveProblem } from '../store/archive/archiveError
 import { exportArchive, type ExportRequest } from '../store/archive/exportArchive.ts'
 import { importArchive } from '../store/archive/importArchive.ts'
 import { createChairLink } from './chairLink.ts'
-import { addressOf, command, prepareData, withData, CliError } from './command.ts'
+import { addressOf, command, prepareData, withData, CliError, cliError } from './command.ts'
 import { COMMITTEE_OPTION, selectCommittee } from './selectCommittee.ts'
 
 const USAGE = `${tr('用法：', 'Usage: ')}gongni committee export [--committee ID] [-o FILE] | import FILE`
@@ -33,9 +33,7 @@ function explain(cause: unknown): string {
 /** The file gets its name only once it is complete. */
 async function exportToFile(request: ExportRequest, path: string): Promise<void> {
   if (existsSync(path))
-    throw new CliError(
-      tr(`${path} 已存在。请用 -o 换个文件名。`, `${path} exists. Choose another name with -o.`),
-    )
+    throw cliError(`${path} 已存在。请用 -o 换个文件名。`, `${path} exists. Choose another name with -o.`)
   const partial = `${path}.${process.pid}.part`
   try {
     await exportArchive(request, () => createWriteStream(partial, { mode: 0o600, flush: true }))

@@ -1,10 +1,9 @@
 import type { CommitteeId, PlanId } from '#shared/plan/ids.ts'
 import { createApiToken } from '../features/people/apiTokens.ts'
 import { createCommittee } from '../features/people/founding.ts'
-import { tr } from '../lib/locale.ts'
 import type { Store } from '../store/store.ts'
 import { blankPlan } from './blankPlan.ts'
-import { command, withNewData, CliError } from './command.ts'
+import { command, withNewData, cliError } from './command.ts'
 import { COMMITTEE_OPTION, selectCommittee } from './selectCommittee.ts'
 
 /** The committee of the data folder; a fresh one is founded in a folder that has none. */
@@ -22,7 +21,7 @@ export const benchPrepare = command(
   ({ config, values }) => {
     const count = Number(values.count)
     if (!Number.isInteger(count) || count < 1)
-      throw new CliError(tr('--count 应为计划的份数。', '--count takes a number of plans'), 2)
+      throw cliError('--count 应为计划的份数。', '--count takes a number of plans', 2)
     return withNewData(config, async (store) => {
       const at = Date.now()
       const { plans, token } = await store.transaction(async () => {

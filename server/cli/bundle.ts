@@ -2,7 +2,7 @@ import { createBundle } from '../features/publish/bundle.ts'
 import { ApiError } from '../lib/apiError.ts'
 import { errorMessage } from '../lib/errors.ts'
 import { tr } from '../lib/locale.ts'
-import { command, withPlan, CliError } from './command.ts'
+import { command, withPlan, CliError, cliError } from './command.ts'
 import { writeOutput } from './output.ts'
 
 /** `bundle PLAN [-o FILE]`: prints the path written. */
@@ -14,9 +14,7 @@ export const bundle = command({ out: { type: 'string', short: 'o' } }, ({ config
       throw new CliError(tr('无法生成存档凭证：', 'Cannot create the bundle: ') + why)
     })
     if (created === null)
-      throw new CliError(
-        tr('这份计划尚未通过，没有存档凭证。', 'The plan is not adopted, so it has no bundle.'),
-      )
+      throw cliError('这份计划尚未通过，没有存档凭证。', 'The plan is not adopted, so it has no bundle.')
     writeOutput(values.out, created.name, created.file)
     return 0
   }),

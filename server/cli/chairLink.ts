@@ -5,7 +5,7 @@ import { issueLoginLink, RECOVERY_LINK_MS, revokeLinksOf } from '../features/peo
 import { findByFormerName } from '../features/people/renaming.ts'
 import { bilingual, tr } from '../lib/locale.ts'
 import type { Store } from '../store/store.ts'
-import { addressOf, command, withData, CliError } from './command.ts'
+import { addressOf, command, withData, cliError } from './command.ts'
 import { COMMITTEE_OPTION, selectCommittee } from './selectCommittee.ts'
 
 /** A line with a chair's login link, or with an invitation if no chair has joined yet. */
@@ -28,11 +28,9 @@ export async function createChairLink(
   const chair = named[0] ?? chairs.find(({ id }) => id === renamed?.id)
   if (chair === undefined || named.length > 1) {
     const names = chairs.map((one) => one.name).join(tr('、', ', '))
-    throw new CliError(
-      tr(
-        `请写明是哪位主席：gongni chair-link 姓名。现在的主席：${names}`,
-        `Name the chair: gongni chair-link NAME. Current chairs: ${names}`,
-      ),
+    throw cliError(
+      `请写明是哪位主席：gongni chair-link 姓名。现在的主席：${names}`,
+      `Name the chair: gongni chair-link NAME. Current chairs: ${names}`,
     )
   }
   const { token } = await store.transaction(async () => {

@@ -8,7 +8,7 @@ import type { Config } from '../lib/config.ts'
 import { terminalLanguage, tr } from '../lib/locale.ts'
 import { docOfLog } from '../store/text/apply.ts'
 import { updatesOf } from '../store/text/textStore.ts'
-import { CliError, command, withPlan } from './command.ts'
+import { cliError, command, withPlan } from './command.ts'
 import { openFile, reportOmission } from './read.ts'
 
 /** Far more than any plan has. A file within the size limit can hold millions of lines. */
@@ -20,11 +20,9 @@ async function checkFile(file: string, lang: Plan['lang']): Promise<ReportEntry[
   const document = await openFile(file)
   const { text } = document
   if (text.length > MAX_CHARACTERS || text.split('\n', MAX_LINES + 1).length > MAX_LINES)
-    throw new CliError(
-      tr(
-        `${file} 太长（超过 100 万字或 5 万行）。请分成几份再检查。`,
-        `${file} is too long (over 1,000,000 characters or 50,000 lines). Split it and check each part.`,
-      ),
+    throw cliError(
+      `${file} 太长（超过 100 万字或 5 万行）。请分成几份再检查。`,
+      `${file} is too long (over 1,000,000 characters or 50,000 lines). Split it and check each part.`,
     )
   let made = 0
   const makeId = (): BlockId => BlockId.parse(`b${(made += 1)}`)
@@ -69,7 +67,7 @@ export const checkCommand = command(
   async ({ config, values, positionals }) => {
     const [source] = positionals
     if (source === undefined || positionals.length > 1)
-      throw new CliError(tr('请给出一份计划的 ID 或一个文件。', 'Name one plan ID or one file.'), 2)
+      throw cliError('请给出一份计划的 ID 或一个文件。', 'Name one plan ID or one file.', 2)
     const lang = terminalLanguage(process.env, process.platform) === 'en' ? 'en' : 'zh-Hans'
     const id = PlanId.safeParse(source)
     const entries = await (id.success && !existsSync(source)

@@ -1,3 +1,5 @@
+import { tr } from '../lib/locale.ts'
+
 /** An error that the operator can fix. The message is one sentence that says how. */
 export class CliError extends Error {
   /** 2 for wrong words on the command line, 1 for everything else. */
@@ -7,3 +9,6 @@ export class CliError extends Error {
     this.code = code
   }
 }
+
+/** A CliError in the terminal's language. */
+export const cliError = (zh: string, en: string, code?: 1 | 2): CliError => new CliError(tr(zh, en), code)

@@ -8,9 +8,9 @@ import { tr } from '../lib/locale.ts'
 import { databaseFile } from '../store/sqlite/connection.ts'
 import type { Store } from '../store/store.ts'
 import type { PlanRecord } from '../store/text/plans.ts'
-import { CliError } from './cliError.ts'
+import { CliError, cliError } from './cliError.ts'
 
-export { CliError }
+export { CliError, cliError }
 
 /** A command's words and the settings; every command takes --data DIR (default GONGNI_DATA). */
 export type Given<O extends ParseArgsOptionsConfig> = {
@@ -67,11 +67,9 @@ type Location = Pick<Config, 'data' | 'databaseUrl'>
 /** Throws CliError when there is no data in the folder: a typing slip must not make an empty committee. */
 export function needData({ data: folder, databaseUrl }: Location): void {
   if (databaseUrl === null && !existsSync(databaseFile(folder)))
-    throw new CliError(
-      tr(
-        `${folder} 里没有共拟的数据。请用 --data 或 GONGNI_DATA 指出数据文件夹。`,
-        `There is no Gongni data in ${folder}. Name the data folder with --data or GONGNI_DATA.`,
-      ),
+    throw cliError(
+      `${folder} 里没有共拟的数据。请用 --data 或 GONGNI_DATA 指出数据文件夹。`,
+      `There is no Gongni data in ${folder}. Name the data folder with --data or GONGNI_DATA.`,
     )
 }
 
@@ -120,11 +118,10 @@ export function withPlan<T>(
   work: (store: Store, plan: PlanRecord) => Promise<T>,
 ): Promise<T> {
   const id = PlanId.safeParse(words[0]).data
-  if (id === undefined || words.length > 1)
-    throw new CliError(tr('请给出一份计划的 ID。', 'Name one plan ID.'), 2)
+  if (id === undefined || words.length > 1) throw cliError('请给出一份计划的 ID。', 'Name one plan ID.', 2)
   return withData(location, async (store) => {
     const plan = await store.plans.find(id)
-    if (plan === null) throw new CliError(tr(`没有这份计划：${id}`, `No such plan: ${id}`))
+    if (plan === null) throw cliError(`没有这份计划：${id}`, `No such plan: ${id}`)
     return work(store, plan)
   })
 }

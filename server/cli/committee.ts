@@ -10,7 +10,7 @@ import { bilingual, tr } from '../lib/locale.ts'
 import type { Store } from '../store/store.ts'
 import { exportCommittee, importCommittee } from './archive.ts'
 import { createChairLink } from './chairLink.ts'
-import { addressOf, command, withData, withNewData, CliError } from './command.ts'
+import { addressOf, command, withData, withNewData, CliError, cliError } from './command.ts'
 import { COMMITTEE_OPTION, selectCommittee } from './selectCommittee.ts'
 
 const USAGE = `${tr('用法：', 'Usage: ')}gongni committee add NAME [--chair NAME] [--federation] | chair NAME [--new] | promote ID | list | export | import FILE`
@@ -18,8 +18,9 @@ const USAGE = `${tr('用法：', 'Usage: ')}gongni committee add NAME [--chair N
 function parseName(text: string): string {
   const name = cleanName(text)
   if (name === null)
-    throw new CliError(
-      tr(`名称应为 1 至 ${MAX_NAME_LENGTH} 个字。`, `A name needs 1 to ${MAX_NAME_LENGTH} characters.`),
+    throw cliError(
+      `名称应为 1 至 ${MAX_NAME_LENGTH} 个字。`,
+      `A name needs 1 to ${MAX_NAME_LENGTH} characters.`,
       2,
     )
   return name
@@ -29,9 +30,7 @@ async function create(store: Store, name: string, chair: string | undefined): Pr
   const existing = (await store.committees.list()).find((other) => isSameName(other.name, name))
   if (existing !== undefined) {
     const hint = `gongni chair-link --committee ${existing.id}`
-    throw new CliError(
-      tr(`已有“${name}”。重新生成主席链接：${hint}`, `${name} exists. For a new link, run ${hint}`),
-    )
+    throw cliError(`已有“${name}”。重新生成主席链接：${hint}`, `${name} exists. For a new link, run ${hint}`)
   }
   if (chair === undefined) return store.committees.create(name, Date.now())
   return (await createCommittee(store, { committee: name, chair }, Date.now())).committee
@@ -55,11 +54,9 @@ const add = command(
 
 function noSuchMember(name: string, members: readonly MemberRow[]): CliError {
   const names = members.map((member) => member.name).join(tr('、', ', '))
-  return new CliError(
-    tr(
-      `名单里没有“${name}”。要任命名单以外的人，请加上 --new。现在的名单：${names}`,
-      `${name} is not a member. Add --new to appoint somebody new. Members: ${names}`,
-    ),
+  return cliError(
+    `名单里没有“${name}”。要任命名单以外的人，请加上 --new。现在的名单：${names}`,
+    `${name} is not a member. Add --new to appoint somebody new. Members: ${names}`,
   )
 }
 

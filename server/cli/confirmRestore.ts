@@ -1,7 +1,7 @@
 import type { MissingFile, Undone } from '#shared/wire/restore.ts'
 import { localDate } from '../lib/localDate.ts'
 import { tr } from '../lib/locale.ts'
-import { CliError } from './command.ts'
+import { cliError } from './command.ts'
 import { confirms, type Terminal } from './confirms.ts'
 
 function describe({ kind, committee, subject, at, isVoid }: Undone): string {
@@ -50,5 +50,5 @@ export async function confirmRestore(
     console.log([tr('恢复这份备份后：', 'After restoring this backup:'), ...undone.map(describe)].join('\n'))
   if (terminal.input.isTTY !== true) return
   if (!(await confirms(tr('仍要恢复吗？输入 y 继续：', 'Restore anyway? [y/N] '), terminal)))
-    throw new CliError(tr('已取消，原来的数据没有变。', 'Cancelled. The data is unchanged.'))
+    throw cliError('已取消，原来的数据没有变。', 'Cancelled. The data is unchanged.')
 }

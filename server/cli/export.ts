@@ -18,7 +18,7 @@ import { planOfFile } from '../features/export/planOfFile.ts'
 import { OPERATOR_VIEWER } from '../features/export/viewer.ts'
 import type { Config } from '../lib/config.ts'
 import { tr } from '../lib/locale.ts'
-import { command, withPlan, CliError } from './command.ts'
+import { command, withPlan, CliError, cliError } from './command.ts'
 import { writeOutput } from './output.ts'
 import { readFileAsPlan } from './read.ts'
 
@@ -76,7 +76,7 @@ const fromStore = (config: Config, id: PlanId, request: DownloadRequest): Promis
 export const exportCommand = command(OPTIONS, async ({ config, values, positionals }) => {
   const [source] = positionals
   if (source === undefined || positionals.length > 1)
-    throw new CliError(tr('请给出一份计划的 ID 或一个文件。', 'Name one plan ID or one file.'), 2)
+    throw cliError('请给出一份计划的 ID 或一个文件。', 'Name one plan ID or one file.', 2)
   const request = DownloadRequest.safeParse({
     ...values,
     format: values.to,
@@ -89,7 +89,7 @@ export const exportCommand = command(OPTIONS, async ({ config, values, positiona
   const { out } = values
   const isFile = existsSync(source)
   if (isFile && out !== undefined && existsSync(out) && realpathSync(out) === realpathSync(source))
-    throw new CliError(tr('输出文件不能是原文件。', 'The output file must not be the input file.'), 2)
+    throw cliError('输出文件不能是原文件。', 'The output file must not be the input file.', 2)
 
   const id = PlanId.safeParse(source)
   const plan =
@@ -98,26 +98,20 @@ export const exportCommand = command(OPTIONS, async ({ config, values, positiona
       : planOfFile(source, await readFileAsPlan(source))
   const file = await runExportJob({ plan, request: request.data, now: Date.now() })
   if (file === 'too-many-rows')
-    throw new CliError(
-      tr(
-        `Word 和 Excel 文件最多 ${MAX_EXPORT_ROWS} 行。请改用 csv 或 html。`,
-        `A Word or Excel file takes at most ${MAX_EXPORT_ROWS} rows. Use csv or html.`,
-      ),
+    throw cliError(
+      `Word 和 Excel 文件最多 ${MAX_EXPORT_ROWS} 行。请改用 csv 或 html。`,
+      `A Word or Excel file takes at most ${MAX_EXPORT_ROWS} rows. Use csv or html.`,
     )
   if (file === 'year-required')
-    throw new CliError(
-      tr(
-        '看不出计划的起止时间。请用 --year 指定它开始的年份。',
-        'The plan’s period is not clear. Give the year it starts with --year.',
-      ),
+    throw cliError(
+      '看不出计划的起止时间。请用 --year 指定它开始的年份。',
+      'The plan’s period is not clear. Give the year it starts with --year.',
       2,
     )
   if (file === 'frozen-fields')
-    throw new CliError(
-      tr(
-        '已定稿的计划只能按定稿时的样子导出。请去掉 --fields。',
-        'A frozen plan prints only as it was frozen. Leave out --fields.',
-      ),
+    throw cliError(
+      '已定稿的计划只能按定稿时的样子导出。请去掉 --fields。',
+      'A frozen plan prints only as it was frozen. Leave out --fields.',
       2,
     )
   writeOutput(out, file.name, file.bytes)

@@ -4,7 +4,7 @@ import { encodePlan } from '../features/import/importJobs.ts'
 import { storePlan } from '../features/plans/lifecycle.ts'
 import { tr } from '../lib/locale.ts'
 import { randomId } from '../store/secrets.ts'
-import { CliError, command, needData, withData } from './command.ts'
+import { cliError, command, needData, withData } from './command.ts'
 import { openPlans } from './read.ts'
 import { COMMITTEE_OPTION, selectCommittee } from './selectCommittee.ts'
 
@@ -14,13 +14,13 @@ export const importCommand = command(
   async ({ config, values, positionals }) => {
     const [file] = positionals
     if (file === undefined || positionals.length > 1)
-      throw new CliError(tr('请给出一个文件：gongni import FILE', 'Name one file: gongni import FILE'), 2)
+      throw cliError('请给出一个文件：gongni import FILE', 'Name one file: gongni import FILE', 2)
     needData(config)
     const read = await openPlans(file, values['keep-all'])
     const imports = read.plans.map((part) => {
       const encoded = encodePlan(part)
       if (encoded === null)
-        throw new CliError(tr(`${file} 太长。请只保留计划。`, `${file} is too long. Keep only the plan.`))
+        throw cliError(`${file} 太长。请只保留计划。`, `${file} is too long. Keep only the plan.`)
       return { id: PlanId.parse(randomId()), title: planName(part.front, part.blocks), encoded }
     })
     await withData(config, async (store) => {
@@ -29,11 +29,9 @@ export const importCommand = command(
       const insertAll = async (): Promise<void> => {
         const move = await store.moves.find('departure', committee)
         if (move !== null)
-          throw new CliError(
-            tr(
-              `委员会正在搬到 ${move.to}，请到那里导入。`,
-              `The committee is moving to ${move.to}. Import the file there.`,
-            ),
+          throw cliError(
+            `委员会正在搬到 ${move.to}，请到那里导入。`,
+            `The committee is moving to ${move.to}. Import the file there.`,
           )
         const { user } = await store.invites.createAuthor('Gongni', now)
         const operator = { committee, user, session: 'operator', role: 'chair' } as const

@@ -2,16 +2,14 @@ import { createWriteStream, existsSync, writeFileSync } from 'node:fs'
 import { pipeline } from 'node:stream/promises'
 import { errorMessage } from '../lib/errors.ts'
 import { tr } from '../lib/locale.ts'
-import { CliError } from './command.ts'
+import { CliError, cliError } from './command.ts'
 
 /** The default name never overwrites a file. */
 function pathOf(out: string | undefined, defaultName: string): string {
   if (out === undefined && existsSync(defaultName))
-    throw new CliError(
-      tr(
-        `${defaultName} 已存在。请用 -o 指定输出文件。`,
-        `${defaultName} already exists. Name the output file with -o.`,
-      ),
+    throw cliError(
+      `${defaultName} 已存在。请用 -o 指定输出文件。`,
+      `${defaultName} already exists. Name the output file with -o.`,
     )
   return out ?? defaultName
 }

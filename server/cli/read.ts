@@ -25,7 +25,7 @@ import { errorMessage } from '../lib/errors.ts'
 import { terminalLanguage, tr } from '../lib/locale.ts'
 import { WHY_UNREADABLE } from '../lib/unreadable.ts'
 import { randomId } from '../store/secrets.ts'
-import { CliError } from './cliError.ts'
+import { CliError, cliError } from './cliError.ts'
 
 const unreadable = (file: string, why: Reason): CliError => new CliError(tr(...WHY_UNREADABLE[why](file)))
 
@@ -34,7 +34,7 @@ function bytesOf(file: string): Uint8Array {
   try {
     const stat = statSync(file)
     if (!stat.isFile())
-      throw new CliError(tr(`${file} 不是文件。请给出一份计划的文本文件。`, `${file} is not a file.`))
+      throw cliError(`${file} 不是文件。请给出一份计划的文本文件。`, `${file} is not a file.`)
     if (stat.size > importLimit(file)) throw unreadable(file, 'too-large')
     return readFileSync(file)
   } catch (cause) {

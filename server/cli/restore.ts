@@ -12,7 +12,7 @@ import { InvalidBackup, restoreBackup, type RestoreSteps } from '../store/backup
 import { restorePostgresBackup, UnconfirmedRestore } from '../store/backup/restorePostgres.ts'
 import { connectDatabase } from '../store/open.ts'
 import { createDataFolder, lockExclusive } from '../store/sqlite/folderLock.ts'
-import { command, prepareData, CliError } from './command.ts'
+import { command, prepareData, CliError, cliError } from './command.ts'
 import { confirmRestore, describeMissing } from './confirmRestore.ts'
 
 const OPTIONS = {
@@ -36,11 +36,9 @@ async function newestIn(folder: string, data: string): Promise<string> {
       ),
     )
   if (only === undefined)
-    throw new CliError(
-      tr(
-        `${folder} 里没有找到备份。请写明备份文件（daily-….sqlite）或它所在的文件夹。`,
-        `There is no backup in ${folder}. Name a backup file (daily-….sqlite), or its folder.`,
-      ),
+    throw cliError(
+      `${folder} 里没有找到备份。请写明备份文件（daily-….sqlite）或它所在的文件夹。`,
+      `There is no backup in ${folder}. Name a backup file (daily-….sqlite), or its folder.`,
     )
   if (newest.length === 1) return only.file
   const heading = tr(
@@ -71,11 +69,9 @@ async function refuseTrial(url: string, folder: string): Promise<void> {
   } finally {
     await db.maintenance.close()
   }
-  throw new CliError(
-    tr(
-      `已设置 DATABASE_URL，恢复会替换 PostgreSQL 里的数据。要恢复到 ${folder}，请去掉 DATABASE_URL；要替换，请用 --data 指出已有的数据文件夹。`,
-      `DATABASE_URL is set, so this would replace the data in PostgreSQL. To restore into ${folder}, unset it. To replace the data, give --data a folder that exists.`,
-    ),
+  throw cliError(
+    `已设置 DATABASE_URL，恢复会替换 PostgreSQL 里的数据。要恢复到 ${folder}，请去掉 DATABASE_URL；要替换，请用 --data 指出已有的数据文件夹。`,
+    `DATABASE_URL is set, so this would replace the data in PostgreSQL. To restore into ${folder}, unset it. To replace the data, give --data a folder that exists.`,
   )
 }
 
@@ -89,18 +85,16 @@ const keptIn = (aside: string | null): string =>
  */
 export const restore = command(OPTIONS, async ({ config, values, positionals: [given] }) => {
   if (given === undefined)
-    throw new CliError(tr('请写明备份文件：gongni restore FILE', 'Name the backup: gongni restore FILE'), 2)
-  if (!existsSync(given)) throw new CliError(tr(`没有这个文件：${given}`, `No such file: ${given}`))
+    throw cliError('请写明备份文件：gongni restore FILE', 'Name the backup: gongni restore FILE', 2)
+  if (!existsSync(given)) throw cliError(`没有这个文件：${given}`, `No such file: ${given}`)
   const name = statSync(given).isDirectory() ? await newestIn(given, config.data) : given
   const { databaseUrl } = config
   if (databaseUrl === null) createDataFolder(config.data)
   const release = databaseUrl === null ? lockExclusive(config.data) : () => undefined
   if (release === null)
-    throw new CliError(
-      tr(
-        `${config.data} 正在使用。请先停止服务器，再恢复备份。`,
-        `${config.data} is in use. Stop the server, then restore.`,
-      ),
+    throw cliError(
+      `${config.data} 正在使用。请先停止服务器，再恢复备份。`,
+      `${config.data} is in use. Stop the server, then restore.`,
     )
   try {
     if (databaseUrl !== null && 'data' in values && !existsSync(config.data))
@@ -161,11 +155,9 @@ export const restore = command(OPTIONS, async ({ config, values, positionals: [g
             ? tr('加上 --unverified 则连同损坏一起恢复。', ' --unverified restores it with its damage.')
             : ''),
       )
-    throw new CliError(
-      tr(
-        `没有恢复成功，原来的数据没有变：${errorMessage(cause)}`,
-        `The restore failed and the data is unchanged: ${errorMessage(cause)}`,
-      ),
+    throw cliError(
+      `没有恢复成功，原来的数据没有变：${errorMessage(cause)}`,
+      `The restore failed and the data is unchanged: ${errorMessage(cause)}`,
     )
   } finally {
     release()

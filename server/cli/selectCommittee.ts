@@ -2,7 +2,7 @@ import type { CommitteeId } from '#shared/plan/ids.ts'
 import { isSameName } from '../features/people/names.ts'
 import { tr } from '../lib/locale.ts'
 import type { Store } from '../store/store.ts'
-import { CliError } from './command.ts'
+import { CliError, cliError } from './command.ts'
 
 export const COMMITTEE_OPTION = { committee: { type: 'string' } } as const
 
@@ -12,11 +12,9 @@ export async function selectCommittee(store: Store, wanted: string | undefined):
     ({ id, name }) => wanted === undefined || id === wanted || isSameName(name, wanted),
   )
   if (another !== undefined)
-    throw new CliError(
-      tr(
-        '有多个委员会，请用 --committee 写明编号。gongni committee list 列出全部委员会。',
-        'There are several committees. Choose one with --committee ID; see gongni committee list.',
-      ),
+    throw cliError(
+      '有多个委员会，请用 --committee 写明编号。gongni committee list 列出全部委员会。',
+      'There are several committees. Choose one with --committee ID; see gongni committee list.',
       2,
     )
   if (match !== undefined) return match.id

@@ -3,21 +3,18 @@ import { MAX_TOKEN_NAME_LENGTH } from '#shared/record/programs.ts'
 import { Role } from '#shared/record/roles.ts'
 import { createApiToken, revokeApiToken } from '../features/people/apiTokens.ts'
 import { ApiError } from '../lib/apiError.ts'
-import { tr } from '../lib/locale.ts'
 import type { Store } from '../store/store.ts'
 import { blankPlan } from './blankPlan.ts'
-import { addressOf, command, withData, CliError } from './command.ts'
+import { addressOf, command, withData, cliError } from './command.ts'
 import { COMMITTEE_OPTION, selectCommittee } from './selectCommittee.ts'
 
 const HOW = 'gongni token --plan ID|new --role chair|member|delegate|reader [--name NAME]'
 
 function explainName(cause: unknown): never {
   if (!(cause instanceof ApiError)) throw cause
-  throw new CliError(
-    tr(
-      `--name 应为 1 至 ${MAX_TOKEN_NAME_LENGTH} 个字，且不能与成员同名。`,
-      `--name takes 1 to ${MAX_TOKEN_NAME_LENGTH} characters, and cannot be a member’s name.`,
-    ),
+  throw cliError(
+    `--name 应为 1 至 ${MAX_TOKEN_NAME_LENGTH} 个字，且不能与成员同名。`,
+    `--name takes 1 to ${MAX_TOKEN_NAME_LENGTH} characters, and cannot be a member’s name.`,
     2,
   )
 }
@@ -31,11 +28,9 @@ function make(store: Store, where: PlanId | 'new', role: Role, chosen: Committee
         ? (chosen ?? (await selectCommittee(store, undefined)))
         : (await store.plans.find(where))?.committee
     if (committee === undefined || (chosen !== null && committee !== chosen))
-      throw new CliError(
-        tr(
-          `没有编号为 ${where} 的计划。请用地址栏里 /plan/ 后面的编号。`,
-          `There is no plan ${where}. Use the id after /plan/ in the address bar.`,
-        ),
+      throw cliError(
+        `没有编号为 ${where} 的计划。请用地址栏里 /plan/ 后面的编号。`,
+        `There is no plan ${where}. Use the id after /plan/ in the address bar.`,
       )
     const { id, user, name, token } = await createApiToken(store, committee, role, at, given).catch(
       explainName,
@@ -64,18 +59,16 @@ export const token = command(
       }
       if (word === 'revoke') {
         if (!tokens.some((listed) => listed.id === id) || !(await revokeApiToken(store, id, Date.now())))
-          throw new CliError(
-            tr(
-              `没有编号为 ${id} 的有效令牌。token list 列出有效的令牌。`,
-              `There is no active token ${id}. See gongni token list.`,
-            ),
+          throw cliError(
+            `没有编号为 ${id} 的有效令牌。token list 列出有效的令牌。`,
+            `There is no active token ${id}. See gongni token list.`,
           )
         return 0
       }
       const where = values.plan === 'new' ? 'new' : PlanId.safeParse(values.plan).data
       const role = Role.safeParse(values.role).data
       if (word !== undefined || where === undefined || role === undefined)
-        throw new CliError(tr(`请写：${HOW}`, `Usage: ${HOW}`), 2)
+        throw cliError(`请写：${HOW}`, `Usage: ${HOW}`, 2)
       const made = await make(store, where, role, chosen, values.name)
       const base = await addressOf(store, config)
       const url = `${base.replace(/^http/, 'ws')}/sync/text/${made.plan}`

@@ -8,7 +8,7 @@ import { reportDocx, VERDICT_WORDS } from '#shared/documents/verify/report.ts'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
 import { errorMessage } from '../lib/errors.ts'
 import { tr } from '../lib/locale.ts'
-import { command, CliError } from './command.ts'
+import { command, CliError, cliError } from './command.ts'
 
 const OPTIONS = { code: { type: 'string' }, key: { type: 'string' }, text: { type: 'boolean' } } as const
 
@@ -23,7 +23,7 @@ function readBytes(path: string): Uint8Array {
   } catch (cause) {
     throw new CliError(tr(`无法读取 ${path}：`, `Cannot read ${path}: `) + errorMessage(cause))
   }
-  throw new CliError(tr(`${path} 太大，无法校验。`, `${path} is too large to check.`))
+  throw cliError(`${path} 太大，无法校验。`, `${path} is too large to check.`)
 }
 
 async function checkBundle(bytes: Uint8Array, options: Options): Promise<Outcome> {
@@ -35,8 +35,9 @@ async function checkBundle(bytes: Uint8Array, options: Options): Promise<Outcome
 
 function checkDocx(bytes: Uint8Array, { code, key, text }: Options): Outcome {
   if (key !== undefined)
-    throw new CliError(
-      tr('Word 文件没有签名，--key 只用于存档凭证。', 'A Word file is not signed; --key is for a bundle.'),
+    throw cliError(
+      'Word 文件没有签名，--key 只用于存档凭证。',
+      'A Word file is not signed; --key is for a bundle.',
       2,
     )
   const verdict = verifyDocx(bytes, TextDecoder, code)
@@ -57,7 +58,7 @@ function checkDocx(bytes: Uint8Array, { code, key, text }: Options): Outcome {
 /** `verify FILE [--code CODE] [--key KEY] [--text]`: needs no server and no data folder. */
 export const verifyCommand = command(OPTIONS, async ({ values, positionals: [path, ...rest] }) => {
   if (path === undefined || rest.length > 0)
-    throw new CliError(tr('请给出一个 Word 文件或存档凭证。', 'Name one Word file or bundle.'), 2)
+    throw cliError('请给出一个 Word 文件或存档凭证。', 'Name one Word file or bundle.', 2)
   const bytes = readBytes(path)
   const { ok, lines } = isBundle(path, bytes) ? await checkBundle(bytes, values) : checkDocx(bytes, values)
   // Control characters in the file could rewrite the verdict on a terminal.

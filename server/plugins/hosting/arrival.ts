@@ -1,10 +1,9 @@
 /** The data of a committee that moves here. */
 import { resolve } from 'node:path'
-import { CliError } from '../../cli/command.ts'
+import { CliError, cliError } from '../../cli/command.ts'
 import { prepareArrival } from '../../features/move/arrival.ts'
 import type { Config } from '../../lib/config.ts'
 import { errorMessage } from '../../lib/errors.ts'
-import { tr } from '../../lib/locale.ts'
 
 export type Arrival = Awaited<ReturnType<typeof prepareArrival>>
 
@@ -15,11 +14,9 @@ export async function checkArrival(
   { data, databaseUrl }: Pick<Config, 'data' | 'databaseUrl'>,
 ): Promise<Arrival> {
   if (databaseUrl !== null)
-    throw new CliError(
-      tr(
-        '搬来的数据只能放进 SQLite，而设置里有 DATABASE_URL（PostgreSQL）。请先去掉那一行再试，之后可以用 gongni move 把数据迁移到 PostgreSQL。',
-        'The data arrives in SQLite, but the settings have DATABASE_URL (PostgreSQL). Remove that line and try again. Afterwards, gongni move can take the data to PostgreSQL.',
-      ),
+    throw cliError(
+      '搬来的数据只能放进 SQLite，而设置里有 DATABASE_URL（PostgreSQL）。请先去掉那一行再试，之后可以用 gongni move 把数据迁移到 PostgreSQL。',
+      'The data arrives in SQLite, but the settings have DATABASE_URL (PostgreSQL). Remove that line and try again. Afterwards, gongni move can take the data to PostgreSQL.',
     )
   return prepareArrival({ from: resolve(folder), data, url }).catch((cause: unknown) => {
     throw new CliError(errorMessage(cause))

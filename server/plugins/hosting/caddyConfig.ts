@@ -2,8 +2,7 @@
 import { chmodSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { z } from 'zod'
-import { CliError } from '../../cli/command.ts'
-import { tr } from '../../lib/locale.ts'
+import { type CliError, cliError } from '../../cli/command.ts'
 import { linesFor, withLines, withoutCaddyfileLines } from './caddyfile.ts'
 import type { Site } from './places.ts'
 import { attempt, type ProcessResult, quoted } from './system.ts'
@@ -56,11 +55,9 @@ export function tryCaddyfile(file: string, text: string, program: string, ...arg
 }
 
 export const rejectedBy = (file: string, { err }: ProcessResult): CliError =>
-  new CliError(
-    tr(
-      `Caddy 不接受加上共拟之后的 ${file}。请先改正这个文件：\n${quoted(err)}`,
-      `Caddy rejects ${file} with Gongni’s lines in it. Correct that file first:\n${quoted(err)}`,
-    ),
+  cliError(
+    `Caddy 不接受加上共拟之后的 ${file}。请先改正这个文件：\n${quoted(err)}`,
+    `Caddy rejects ${file} with Gongni’s lines in it. Correct that file first:\n${quoted(err)}`,
   )
 
 const serversOf = (config: Config): z.infer<typeof Server>[] =>
@@ -113,11 +110,9 @@ export function addSite(file: string, before: string, site: Site): NewCaddyfile 
     routes.flatMap(({ match }) => match.flatMap(({ host }) => host)),
   )
   if (hosts.some((host) => host.toLowerCase() === domain))
-    throw new CliError(
-      tr(
-        `${file} 里已经有 ${domain} 的网站。请换一个域名，或先删掉那个网站。`,
-        `${file} already has a site for ${domain}. Choose another name, or remove that site first.`,
-      ),
+    throw cliError(
+      `${file} 里已经有 ${domain} 的网站。请换一个域名，或先删掉那个网站。`,
+      `${file} already has a site for ${domain}. Choose another name, or remove that site first.`,
     )
 
   const ours = linesFor(site)
@@ -131,11 +126,9 @@ export function addSite(file: string, before: string, site: Site): NewCaddyfile 
   const leaking = leakingLogs(configOf(adapted), domain).join(', ')
   const filter = quoted(/^\t\tformat [^]*?^\t\t\}/m.exec(ours.options)?.[0].replaceAll(/^\t\t/gm, '') ?? '')
   if (leaking !== '')
-    throw new CliError(
-      tr(
-        `${file} 里的日志（${leaking}）会记下共拟的保密链接。请在全局的 log 和不限域名的网站（如 :80）的 log 里加上：\n${filter}`,
-        `Logs in ${file} (${leaking}) would record Gongni’s secret links. Add this to each global log, and to the log of a site for any name, such as :80:\n${filter}`,
-      ),
+    throw cliError(
+      `${file} 里的日志（${leaking}）会记下共拟的保密链接。请在全局的 log 和不限域名的网站（如 :80）的 log 里加上：\n${filter}`,
+      `Logs in ${file} (${leaking}) would record Gongni’s secret links. Add this to each global log, and to the log of a site for any name, such as :80:\n${filter}`,
     )
   return { text, added: withLines('', lines) }
 }

@@ -1,8 +1,7 @@
 /** Puts the lines of our Caddyfile into the server's, between marks, and takes them out again. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { CliError } from '../../cli/command.ts'
-import { tr } from '../../lib/locale.ts'
+import { cliError } from '../../cli/command.ts'
 import { CADDYFILE, type Site } from './places.ts'
 
 const BEGIN = '# BEGIN gongni install'
@@ -26,11 +25,9 @@ export function linesFor({ domain, port }: Site): CaddyfileLines {
 export function withoutCaddyfileLines(text: string): string {
   const rest = text.replaceAll(MARKED, '')
   if (rest.includes(BEGIN) || rest.includes(END))
-    throw new CliError(
-      tr(
-        `${CADDYFILE} 里的“${BEGIN}”和“${END}”不成对。请补齐，或删掉它们和其间的内容。`,
-        `“${BEGIN}” and “${END}” do not pair up in ${CADDYFILE}. Add the missing one, or delete them with the lines between.`,
-      ),
+    throw cliError(
+      `${CADDYFILE} 里的“${BEGIN}”和“${END}”不成对。请补齐，或删掉它们和其间的内容。`,
+      `“${BEGIN}” and “${END}” do not pair up in ${CADDYFILE}. Add the missing one, or delete them with the lines between.`,
     )
   return rest === text ? text : rest.replace(/^\{\n\}\n/, '')
 }

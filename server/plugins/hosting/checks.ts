@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { createServer } from 'node:net'
-import { CliError } from '../../cli/command.ts'
+import { CliError, cliError } from '../../cli/command.ts'
 import { type Config, readConfig } from '../../lib/config.ts'
 import { loadEnvFile } from '../../lib/envFile.ts'
 import { errorMessage } from '../../lib/errors.ts'
@@ -24,22 +24,19 @@ export const thisHost = (): HostFacts => ({
 
 export function requireHost({ platform, uid, hasSystemd }: HostFacts): void {
   if (platform !== 'linux')
-    throw new CliError(
-      tr(
-        'gongni install 只能在 Linux 服务器（Debian）上运行。',
-        'gongni install runs only on a Linux server (Debian).',
-      ),
+    throw cliError(
+      'gongni install 只能在 Linux 服务器（Debian）上运行。',
+      'gongni install runs only on a Linux server (Debian).',
     )
   if (!hasSystemd)
-    throw new CliError(
-      tr(
-        '这台机器没有运行 systemd，无法安装服务。在容器里请改用 compose.yaml。',
-        'systemd is not running here, so no service can be installed. For containers, use compose.yaml.',
-      ),
+    throw cliError(
+      '这台机器没有运行 systemd，无法安装服务。在容器里请改用 compose.yaml。',
+      'systemd is not running here, so no service can be installed. For containers, use compose.yaml.',
     )
   if (uid !== 0)
-    throw new CliError(
-      tr('安装需要 root 权限。请在命令前加上 sudo。', 'This needs root. Put sudo before the command.'),
+    throw cliError(
+      '安装需要 root 权限。请在命令前加上 sudo。',
+      'This needs root. Put sudo before the command.',
     )
 }
 
@@ -47,11 +44,9 @@ export function requireHost({ platform, uid, hasSystemd }: HostFacts): void {
 export async function lockInstallation(): Promise<AsyncDisposable> {
   const lock = createServer().listen('\0gongni-install')
   await once(lock, 'listening').catch(() => {
-    throw new CliError(
-      tr(
-        '另一个 gongni install 正在运行。请等它结束。',
-        'Another gongni install is running. Wait until it has finished.',
-      ),
+    throw cliError(
+      '另一个 gongni install 正在运行。请等它结束。',
+      'Another gongni install is running. Wait until it has finished.',
     )
   })
   return lock
@@ -60,11 +55,9 @@ export async function lockInstallation(): Promise<AsyncDisposable> {
 export function requireOwnFiles(): void {
   const other = [SYSTEMD_UNIT, COMMAND].find((file) => readIfAny(file)?.includes(MARK) === false)
   if (other !== undefined)
-    throw new CliError(
-      tr(
-        `${other} 不是 gongni install 写的，不会改动它。请先把它移走。`,
-        `${other} was not written by gongni install, which leaves it alone. Move it away first.`,
-      ),
+    throw cliError(
+      `${other} 不是 gongni install 写的，不会改动它。请先把它移走。`,
+      `${other} was not written by gongni install, which leaves it alone. Move it away first.`,
     )
 }
 
@@ -74,11 +67,9 @@ const FIRST_LOGIN_UID = 1000
 export function hasUser(): boolean {
   const { isOk, out } = attempt('id', '-u', USER)
   if (isOk && (Number(out) === 0 || Number(out) >= FIRST_LOGIN_UID))
-    throw new CliError(
-      tr(
-        `已有一个叫 ${USER} 的登录账号，而服务需要同名的系统用户。请先给那个账号改名（usermod -l）。`,
-        `There is a login account named ${USER}, and the service needs a system user of that name. Rename the account first (usermod -l).`,
-      ),
+    throw cliError(
+      `已有一个叫 ${USER} 的登录账号，而服务需要同名的系统用户。请先给那个账号改名（usermod -l）。`,
+      `There is a login account named ${USER}, and the service needs a system user of that name. Rename the account first (usermod -l).`,
     )
   return isOk
 }
@@ -121,11 +112,9 @@ export function requirePorts({ port }: Site): void {
 
 export function refuseDowngrade(version: string, installed: string | null): void {
   if (installed !== null && version.localeCompare(installed, 'en', { numeric: true }) < 0)
-    throw new CliError(
-      tr(
-        `已安装的是 ${installed}，这一份是较旧的 ${version}，可能读不了现在的数据。请用 ${installed} 或更新的版本。`,
-        `${installed} is installed, and this is the older ${version}, which may not read its data. Use ${installed} or newer.`,
-      ),
+    throw cliError(
+      `已安装的是 ${installed}，这一份是较旧的 ${version}，可能读不了现在的数据。请用 ${installed} 或更新的版本。`,
+      `${installed} is installed, and this is the older ${version}, which may not read its data. Use ${installed} or newer.`,
     )
 }
 
@@ -140,11 +129,9 @@ export function refuseNewerData(): void {
     return
   }
   if (schema > SCHEMA)
-    throw new CliError(
-      tr(
-        `${DATA} 里的数据是更新的版本写的。请用那个版本或更新的版本。`,
-        `The data in ${DATA} was written by a newer version. Use that one, or a later one.`,
-      ),
+    throw cliError(
+      `${DATA} 里的数据是更新的版本写的。请用那个版本或更新的版本。`,
+      `The data in ${DATA} was written by a newer version. Use that one, or a later one.`,
     )
 }
 

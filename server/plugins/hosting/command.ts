@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { setTimeout as delay } from 'node:timers/promises'
 import { z } from 'zod'
-import { CliError, command, type Given, withNewData } from '../../cli/command.ts'
+import { CliError, cliError, command, type Given, withNewData } from '../../cli/command.ts'
 import { confirms } from '../../cli/confirms.ts'
 import { errorMessage } from '../../lib/errors.ts'
 import { tr } from '../../lib/locale.ts'
@@ -45,8 +45,9 @@ const PROBE_PAUSE_MS = 1_000
 function numberOf(flag: string, given: string | undefined, min: number, max: number): number | undefined {
   const parsed = z.coerce.number().int().min(min).max(max).optional().safeParse(given)
   if (!parsed.success)
-    throw new CliError(
-      tr(`${flag} 应为 ${min} 至 ${max} 的整数。`, `${flag} takes a whole number from ${min} to ${max}.`),
+    throw cliError(
+      `${flag} 应为 ${min} 至 ${max} 的整数。`,
+      `${flag} takes a whole number from ${min} to ${max}.`,
       2,
     )
   return parsed.data
@@ -68,11 +69,12 @@ async function perform(
     return false
   }
   if (!values.yes && !process.stdin.isTTY)
-    throw new CliError(
-      tr('没有做任何改动。确认无误后，请加上 --yes 再运行。', 'Nothing was changed. To go ahead, add --yes.'),
+    throw cliError(
+      '没有做任何改动。确认无误后，请加上 --yes 再运行。',
+      'Nothing was changed. To go ahead, add --yes.',
     )
   if (!values.yes && !(await confirms(tr('继续吗？输入 y 继续：', 'Go ahead? [y/N] '))))
-    throw new CliError(tr('已取消，没有做任何改动。', 'Cancelled. Nothing was changed.'))
+    throw cliError('已取消，没有做任何改动。', 'Cancelled. Nothing was changed.')
 
   // Root's own mask may hide new folders from the service.
   process.umask(0o022)
@@ -205,22 +207,18 @@ async function undo(values: Values): Promise<void> {
 /** `install DOMAIN` puts Gongni behind Caddy as a service, or upgrades it. `install --undo` removes it. */
 export const install = command(OPTIONS, async ({ values, positionals: [domain, extra] }) => {
   if ('data' in values)
-    throw new CliError(
-      tr(
-        `安装后的数据总在 ${DATA}。要带来原有的数据，请用 --from。`,
-        `An installation keeps its data in ${DATA}. To bring data, use --from.`,
-      ),
+    throw cliError(
+      `安装后的数据总在 ${DATA}。要带来原有的数据，请用 --from。`,
+      `An installation keeps its data in ${DATA}. To bring data, use --from.`,
       2,
     )
   const hasOptions = (values.from ?? values.port ?? values.wait) !== undefined
   if (values.undo && domain === undefined && !hasOptions) await undo(values)
   else if (!values.undo && domain !== undefined && extra === undefined) await installAt(domain, values)
   else
-    throw new CliError(
-      tr(
-        '安装请写一个域名：gongni install plan.example.org；卸载只写 gongni install --undo',
-        'To install, name one domain: gongni install plan.example.org. To remove, write only gongni install --undo',
-      ),
+    throw cliError(
+      '安装请写一个域名：gongni install plan.example.org；卸载只写 gongni install --undo',
+      'To install, name one domain: gongni install plan.example.org. To remove, write only gongni install --undo',
       2,
     )
   return 0

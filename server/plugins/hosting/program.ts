@@ -13,8 +13,7 @@ import {
 } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { z } from 'zod'
-import { CliError } from '../../cli/command.ts'
-import { tr } from '../../lib/locale.ts'
+import { cliError } from '../../cli/command.ts'
 import { CURRENT, PROGRAMS, USER } from './places.ts'
 import { runProgram } from './system.ts'
 
@@ -40,11 +39,9 @@ export function ownProgram(): Program {
   const root = resolve(import.meta.dirname, '../../..')
   const [folder, entry] = basename(root) === 'lib' ? [dirname(root), PACKAGE_ENTRY] : [root, DOWNLOAD_ENTRY]
   if (!existsSync(join(folder, entry)))
-    throw new CliError(
-      tr(
-        '不能从源代码安装。请用 npm run dist 生成 Linux 压缩包，解压后运行其中的 gongni。',
-        'A checkout cannot be installed. Build the Linux download with npm run dist, and run the gongni in it.',
-      ),
+    throw cliError(
+      '不能从源代码安装。请用 npm run dist 生成 Linux 压缩包，解压后运行其中的 gongni。',
+      'A checkout cannot be installed. Build the Linux download with npm run dist, and run the gongni in it.',
     )
   return { folder: realpathSync(folder), version: manifestIn(folder).version, entry }
 }

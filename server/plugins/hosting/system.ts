@@ -12,8 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname } from 'node:path'
-import { CliError } from '../../cli/command.ts'
-import { tr } from '../../lib/locale.ts'
+import { cliError } from '../../cli/command.ts'
 
 /** One change to the server. The preview prints `says` and `writes`. Running it twice does no harm. */
 export type InstallStep = { says: string; writes?: { file: string; text: string }; run: () => unknown }
@@ -41,7 +40,7 @@ export function attempt(program: string, ...args: string[]): ProcessResult {
 export function runProgram(program: string, ...args: string[]): string {
   const { isOk, out, err } = attempt(program, ...args)
   const line = [program, ...args].join(' ')
-  if (!isOk) throw new CliError(tr(`${line} 没有成功：${err}`, `${line} failed: ${err}`))
+  if (!isOk) throw cliError(`${line} 没有成功：${err}`, `${line} failed: ${err}`)
   return out
 }
 

@@ -1,7 +1,7 @@
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
 import { createSample, fitsOnePlan, SampleStage } from './sample.ts'
 import { tr } from '../../../lib/locale.ts'
-import { command, withNewData, CliError } from '../../../cli/command.ts'
+import { command, withNewData, CliError, cliError } from '../../../cli/command.ts'
 import { openPlans } from '../../../cli/read.ts'
 import type { ServerPlugin } from '../../types.ts'
 
@@ -10,7 +10,7 @@ export async function readOwn(file: string): Promise<PlanContent> {
   const { plans } = await openPlans(file)
   const content = plans.find(({ plan }) => plan.sections.length + plan.monthly.length > 0) ?? plans[0]
   if (!content.blocks.some(({ text }) => text.trim() !== ''))
-    throw new CliError(tr(`${file} 里没有文字。`, `${file} contains no text.`))
+    throw cliError(`${file} 里没有文字。`, `${file} contains no text.`)
   if (plans.length > 1)
     console.error(
       tr(
@@ -19,7 +19,7 @@ export async function readOwn(file: string): Promise<PlanContent> {
       ),
     )
   if (!fitsOnePlan(content))
-    throw new CliError(tr(`${file} 太长。请只保留计划。`, `${file} is too long. Keep only the plan.`))
+    throw cliError(`${file} 太长。请只保留计划。`, `${file} is too long. Keep only the plan.`)
   return content
 }
 
@@ -39,11 +39,9 @@ export const sample = (plugins: readonly ServerPlugin[]): ReturnType<typeof comm
       const data = config.databaseUrl === null ? config.data : 'DATABASE_URL'
       return withNewData(config, async (store) => {
         if (await store.committees.exist())
-          throw new CliError(
-            tr(
-              `${data} 里已有委员会。请用 --data 指定一个空文件夹。`,
-              `${data} already holds a committee. Name an empty folder with --data.`,
-            ),
+          throw cliError(
+            `${data} 里已有委员会。请用 --data 指定一个空文件夹。`,
+            `${data} already holds a committee. Name an empty folder with --data.`,
           )
         console.log(
           JSON.stringify(await createSample({ store, plugins, now: Date.now }, stage, own, tr('zh', 'en'))),

@@ -2,8 +2,7 @@ import { OPERATOR_VIEWER } from '../../../features/export/viewer.ts'
 import { loadBinder, streamBinder } from '../export/binder.ts'
 import { ApiError } from '../../../lib/apiError.ts'
 import { localDate } from '../../../lib/localDate.ts'
-import { tr } from '../../../lib/locale.ts'
-import { addressOf, command, withPlan, CliError } from '../../../cli/command.ts'
+import { addressOf, command, withPlan, cliError } from '../../../cli/command.ts'
 import { streamOutput } from '../../../cli/output.ts'
 import { runBinderJob } from '../export/jobs.ts'
 
@@ -15,7 +14,7 @@ export const binder = command({ out: { type: 'string', short: 'o' } }, ({ config
     const job = await loadBinder(server, id, OPERATOR_VIEWER, { today: localDate(new Date()) }).catch(
       (cause: unknown) => {
         if (!(cause instanceof ApiError)) throw cause
-        throw new CliError(tr('只有已通过的计划才有台账。', 'Only an adopted plan has a binder.'))
+        throw cliError('只有已通过的计划才有台账。', 'Only an adopted plan has a binder.')
       },
     )
     const { name, bytes } = await runBinderJob(job)

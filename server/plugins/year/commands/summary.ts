@@ -5,8 +5,7 @@ import { MAX_ANSWER_LENGTH, MAX_HIGHLIGHTS, SummaryAnswers } from '#shared/recor
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { draftSummaryDoc } from '../progress/summary.ts'
 import { localDate } from '../../../lib/localDate.ts'
-import { tr } from '../../../lib/locale.ts'
-import { command, withPlan, CliError } from '../../../cli/command.ts'
+import { command, withPlan, cliError } from '../../../cli/command.ts'
 
 const LINES = { type: 'string', multiple: true } as const
 const OPTIONS = {
@@ -29,11 +28,9 @@ export const summaryCommand = command(OPTIONS, ({ config, values, positionals })
     ...(photos && { photos }),
   }).data
   if (answers === undefined)
-    throw new CliError(
-      tr(
-        `亮点最多 ${MAX_HIGHLIGHTS} 条，每项回答最多 ${MAX_ANSWER_LENGTH} 字。`,
-        `Give at most ${MAX_HIGHLIGHTS} highlights, and ${MAX_ANSWER_LENGTH} characters an answer.`,
-      ),
+    throw cliError(
+      `亮点最多 ${MAX_HIGHLIGHTS} 条，每项回答最多 ${MAX_ANSWER_LENGTH} 字。`,
+      `Give at most ${MAX_HIGHLIGHTS} highlights, and ${MAX_ANSWER_LENGTH} characters an answer.`,
       2,
     )
   return withPlan(config, positionals, async (store, { id }) => {
@@ -45,7 +42,7 @@ export const summaryCommand = command(OPTIONS, ({ config, values, positionals })
       answers,
     )
     if (doc === null)
-      throw new CliError(tr('只有已通过的计划才能起草总结。', 'Only an adopted plan can be summarised.'))
+      throw cliError('只有已通过的计划才能起草总结。', 'Only an adopted plan can be summarised.')
     const document = renderDocument(doc)
     const files = await store.files.findAll(frontOf(doc).summary?.plan ?? id, imageFiles(document.blocks))
     console.log(writeMarkdown(document, files).text.trimEnd())
