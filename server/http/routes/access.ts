@@ -22,7 +22,6 @@ export function accessRoutes(deps: Deps): Hono {
   handle(accessApi.setAllPlans, async ({ by, body }) => {
     await setAllPlans(deps, by, await body())
     relay.refresh()
-    return {}
   })
 
   return routes

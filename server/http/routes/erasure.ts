@@ -17,7 +17,6 @@ export function erasureRoutes(deps: Deps): Hono {
   handle(erasureApi.anonymise, async ({ by, params }) => {
     await anonymise(deps, by, params().user)
     await store.maintenance.checkpoint().catch(ops.fault)
-    return {}
   })
 
   return routes

@@ -21,10 +21,7 @@ export function inviteRoutes(deps: Deps): Hono {
     link: consultationUrl(deps.url(), plan.id, await consultationToken(deps, by, plan.id)),
   }))
 
-  handle(inviteApi.revoke, async ({ by, params }) => {
-    await revokeInvite(deps, by, params().invite)
-    return {}
-  })
+  handle(inviteApi.revoke, ({ by, params }) => revokeInvite(deps, by, params().invite))
 
   return routes
 }

@@ -64,7 +64,6 @@ export function joinRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
   handle(joinApi.confirm, async ({ by, body }) => {
     await confirmClaims(deps, by, (await body()).users)
     deps.relay.refresh()
-    return {}
   })
 
   return routes

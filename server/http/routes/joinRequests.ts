@@ -46,7 +46,6 @@ export function joinRequestRoutes(deps: Deps, guesses: FailedAttemptLimiter): Ho
     const { token } = await body()
     // Read first, so that a made-up secret takes no write lock.
     if ((await store.joinRequests.find(token, now())) !== null) await store.joinRequests.remove(token)
-    return {}
   })
 
   handle(joinRequestApi.list, async ({ by }) => {
@@ -79,10 +78,9 @@ export function joinRequestRoutes(deps: Deps, guesses: FailedAttemptLimiter): Ho
     return rows
   })
 
-  handle(joinRequestApi.decide, async ({ by, params, body }) => {
-    await decideRequest(deps, by, params().request, await body())
-    return {}
-  })
+  handle(joinRequestApi.decide, async ({ by, params, body }) =>
+    decideRequest(deps, by, params().request, await body()),
+  )
 
   return routes
 }

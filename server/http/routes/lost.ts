@@ -32,10 +32,7 @@ export function lostRoutes(deps: Deps): Hono {
     return lists
   })
 
-  handle(lostApi.review, async ({ by, plan, body }) => {
-    await reviewLost(deps, by, plan.id, (await body()).events)
-    return {}
-  })
+  handle(lostApi.review, async ({ by, plan, body }) => reviewLost(deps, by, plan.id, (await body()).events))
 
   handle(lostApi.presence, async ({ by, params }) => {
     const { id } = params()

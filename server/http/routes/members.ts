@@ -49,25 +49,21 @@ export function memberRoutes(deps: Deps): Hono {
     return member
   })
 
-  handle(memberApi.rename, async ({ by, params, body }) => {
-    await renameMember(deps, by, params().user, requireName((await body()).name))
-    return {}
-  })
+  handle(memberApi.rename, async ({ by, params, body }) =>
+    renameMember(deps, by, params().user, requireName((await body()).name)),
+  )
 
-  handle(memberApi.renameCommittee, async ({ by, body }) => {
-    await renameCommittee(deps, by, requireName((await body()).name))
-    return {}
-  })
+  handle(memberApi.renameCommittee, async ({ by, body }) =>
+    renameCommittee(deps, by, requireName((await body()).name)),
+  )
 
   handle(memberApi.handOver, async ({ by, params }) => {
     await handOverChair(deps, by, params().user)
     relay.refresh()
-    return {}
   })
 
   handle(memberApi.remove, async ({ by, params }) => {
     disconnect(await removeMember(deps, by, params().user))
-    return {}
   })
 
   handle(memberApi.addToRoster, async ({ by, body }) => {

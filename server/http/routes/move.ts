@@ -26,13 +26,9 @@ export function moveRoutes(deps: Deps): Hono {
       throw malformed('to', 'Expected the address of another server')
     await declareMove(deps, by, to)
     relay.refresh()
-    return {}
   })
 
-  handle(moveApi.callOff, async ({ by }) => {
-    await callOffMove(deps, by)
-    return {}
-  })
+  handle(moveApi.callOff, ({ by }) => callOffMove(deps, by))
 
   handle(moveApi.createLink, async ({ c, by }) => {
     const move = await store.moves.find('departure', by.committee)

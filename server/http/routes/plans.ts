@@ -82,7 +82,6 @@ export function planRoutes(deps: Deps): Hono {
   handle(planApi.remove, async ({ by, plan }) => {
     await deletePlan(deps, by, plan.id)
     relay.refresh()
-    return {}
   })
 
   handle(typedPlanApi.get, async ({ by, plan, query }) => {

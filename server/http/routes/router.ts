@@ -1,4 +1,5 @@
 import { type Context, Hono } from 'hono'
+import { Empty } from '#shared/wire/fields.ts'
 import { isRaw, type Parsed, type RawBody, type Route } from '#shared/wire/route.ts'
 import type { Deps } from '../../features/deps.ts'
 import { unlessMoving } from '../../features/move/departure.ts'
@@ -25,8 +26,12 @@ type ApiRequest<R extends Route> = Authorized<R> & {
   body: () => Promise<Parsed<R, 'body'>>
 }
 
-/** A handler returns a Response in place of JSON that is too large to hold in memory. */
-type Result<R extends Route> = R['response'] extends RawBody ? Response : Parsed<R, 'response'> | Response
+/** A handler returns a Response in place of JSON that is too large to hold in memory, and nothing for `Empty`. */
+type Result<R extends Route> = R['response'] extends RawBody
+  ? Response
+  : typeof Empty extends R['response']
+    ? void
+    : Parsed<R, 'response'> | Response
 
 type ApiRouter = {
   routes: Hono
@@ -63,7 +68,7 @@ export function apiRouter(deps: Deps): ApiRouter {
       const run = (): Promise<unknown> => handler(request as unknown as ApiRequest<typeof route>)
       const writer = route.method === 'GET' || route.whileMoving ? undefined : request.by
       const result = await (writer === undefined ? run() : unlessMoving(deps.store, writer.committee, run))
-      return result instanceof Response ? result : c.json(result)
+      return result instanceof Response ? result : c.json(route.response === Empty ? {} : result)
     })
   }
   return { routes, handle }

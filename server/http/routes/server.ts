@@ -34,16 +34,12 @@ export function serverRoutes(deps: Deps): Hono {
     }
   })
 
-  handle(serverApi.confirmClock, async () => {
-    await clock.confirm()
-    return {}
-  })
+  handle(serverApi.confirmClock, () => clock.confirm())
 
   // The server opens the browser itself, so the page's secret never passes through this listener.
   handle(serverApi.openSettings, async ({ c }) => {
     if (deps.openSettings === undefined || !isLocalRequest(c)) throw new ApiError('not-found')
     await deps.openSettings()
-    return {}
   })
 
   return routes

@@ -92,7 +92,6 @@ export function sessionRoutes(deps: Deps): Hono {
       }
     }
     await setSessionCookies(deps, c, [], () => false, endSessions)
-    return {}
   })
 
   handle(deviceApi.list, ({ by, params }) => listDevices(deps, by, params().user))
@@ -101,7 +100,6 @@ export function sessionRoutes(deps: Deps): Hono {
     const { user, device } = params()
     await signOutDevice(deps, by, user, device)
     relay.endSession(device)
-    return {}
   })
 
   return routes

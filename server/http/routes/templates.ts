@@ -67,15 +67,11 @@ export function templateRoutes(deps: Deps): Hono {
     return { content }
   })
 
-  handle(templateApi.share, async ({ by, params, body }) => {
-    await shareTemplate(deps, by, params().template, (await body()).shared)
-    return {}
-  })
+  handle(templateApi.share, async ({ by, params, body }) =>
+    shareTemplate(deps, by, params().template, (await body()).shared),
+  )
 
-  handle(templateApi.remove, async ({ by, params }) => {
-    await deleteTemplate(deps, by, params().template)
-    return {}
-  })
+  handle(templateApi.remove, ({ by, params }) => deleteTemplate(deps, by, params().template))
 
   return routes
 }

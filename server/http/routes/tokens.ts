@@ -20,7 +20,6 @@ export function tokenRoutes(deps: Deps): Hono {
     const { tokenId } = params()
     await revokePlanToken(deps, by, plan.id, tokenId)
     deps.relay.endSession(tokenSession(tokenId))
-    return {}
   })
 
   return routes

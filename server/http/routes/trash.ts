@@ -25,13 +25,11 @@ export function trashRoutes(deps: Deps): Hono {
   handle(trashApi.erase, async ({ by, params, body }) => {
     await eraseInTrash(deps, by, params().id, (await body()).item)
     await overwrite()
-    return {}
   })
 
   handle(trashApi.purge, async ({ by, params }) => {
     await purgePlan(deps, by, params().id)
     await overwrite()
-    return {}
   })
 
   return routes

@@ -46,15 +46,11 @@ export function reminderRoutes(deps: Deps): Hono {
     return { failure: await connectRobot(deps, by, request) }
   })
 
-  handle(reminderApi.setTimeZone, async ({ by, body }) => {
-    await store.robots.setTimeZone(by.committee, (await body()).timeZone)
-    return {}
-  })
+  handle(reminderApi.setTimeZone, async ({ by, body }) =>
+    store.robots.setTimeZone(by.committee, (await body()).timeZone),
+  )
 
-  handle(reminderApi.remove, async ({ by }) => {
-    await removeRobot(deps, by)
-    return {}
-  })
+  handle(reminderApi.remove, ({ by }) => removeRobot(deps, by))
 
   return routes
 }

@@ -29,13 +29,9 @@ export function affiliationRoutes(deps: Deps, guesses: FailedAttemptLimiter): Ho
   handle(affiliationApi.revoke, async ({ by, params }) => {
     if (!(await store.federationInvites.revoke(by.committee, params().link, now())))
       throw new ApiError('not-found')
-    return {}
   })
 
-  handle(affiliationApi.remove, async ({ by, params }) => {
-    await endAffiliation(deps, by, params().affiliate)
-    return {}
-  })
+  handle(affiliationApi.remove, ({ by, params }) => endAffiliation(deps, by, params().affiliate))
 
   handle(affiliationApi.peek, async ({ c, body }) => {
     const { federation: id } = await requireInvite(c, (await body()).token)
@@ -65,10 +61,7 @@ export function affiliationRoutes(deps: Deps, guesses: FailedAttemptLimiter): Ho
 
   handle(affiliationApi.get, ({ by }) => store.federations.parentOf(by.committee))
 
-  handle(affiliationApi.leave, async ({ by }) => {
-    await endAffiliation(deps, by, by.committee)
-    return {}
-  })
+  handle(affiliationApi.leave, ({ by }) => endAffiliation(deps, by, by.committee))
 
   handle(affiliationApi.status, ({ by, plan }) => submissionStatus(store, by, plan))
 
@@ -76,16 +69,12 @@ export function affiliationRoutes(deps: Deps, guesses: FailedAttemptLimiter): Ho
     loadDeadlines(store, by.committee, new Date(deps.now()).getFullYear() - 1),
   )
 
-  handle(affiliationApi.submit, async ({ by, plan, body }) => {
-    await setSubmitted(deps, by, plan.id, await body())
-    return {}
-  })
+  handle(affiliationApi.submit, async ({ by, plan, body }) => setSubmitted(deps, by, plan.id, await body()))
 
   handle(affiliationApi.withdraw, async ({ by, plan }) => {
     await setSubmitted(deps, by, plan.id, null)
     // The comment of a return goes with it (RULES J5).
     await deps.store.maintenance.checkpoint().catch(deps.ops.fault)
-    return {}
   })
 
   return routes

@@ -68,19 +68,16 @@ export function federationRoutes(deps: Deps): Hono {
   handle(federationApi.score, async ({ by, params, body }) => {
     if (!rate.allows(by.user)) throw new ApiError('too-many')
     await reviewScores(deps, by, params().submission, (await body()).scores)
-    return {}
   })
 
-  handle(federationApi.return, async ({ by, params, body }) => {
-    await setReturned(deps, by, params().submission, (await body()).comment)
-    return {}
-  })
+  handle(federationApi.return, async ({ by, params, body }) =>
+    setReturned(deps, by, params().submission, (await body()).comment),
+  )
 
   handle(federationApi.cancelReturn, async ({ by, params }) => {
     await setReturned(deps, by, params().submission, null)
     // Taking a return back erases its comment (RULES J5).
     await store.maintenance.checkpoint().catch(deps.ops.fault)
-    return {}
   })
 
   handle(federationApi.setDeadline, async ({ by, body }) => {
@@ -90,7 +87,6 @@ export function federationRoutes(deps: Deps): Hono {
       await requireFederation(store, caller)
       await store.federations.setDeadline(caller.committee, deadline)
     })
-    return {}
   })
 
   handle(federationApi.wordLink, async ({ by, params }) =>

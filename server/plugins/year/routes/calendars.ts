@@ -46,10 +46,7 @@ export function calendarRoutes(deps: Deps): Hono {
     )
 
   for (const route of [calendarApi.revoke, calendarApi.revokePersonal])
-    handle(route, async (target) => {
-      await store.calendarFeeds.remove(await scopeOf(target))
-      return {}
-    })
+    handle(route, async (target) => store.calendarFeeds.remove(await scopeOf(target)))
 
   const send = async (c: Context, feed: Feed): Promise<Response> => {
     const { plans, etag, render } = await openFeed(deps, feed)
