@@ -25,13 +25,10 @@ export type ScoreRow = Columns & {
   reports: Report[]
 }
 
-/** A column's total is null while the column is empty. */
-export type ScoreGroup = { name: string; rows: ScoreRow[]; total: Columns }
-
 export type ScoreSheet = {
   /** Group by group. */
   rows: ScoreRow[]
-  groups: ScoreGroup[]
+  /** A column's total is null while the column is empty. */
   total: Columns
   /** Taken off the sheet by the chair. */
   removed: ScoreRow[]
@@ -114,14 +111,8 @@ export function scoreSheet({ title, criteria }: Baseline, state: ProgressState):
   ]
   const isRemoved = ({ key }: { key: string }): boolean => state.sheet.get(key)?.removed === true
   const kept = all.filter((row) => !isRemoved(row))
-  const groups = [...Map.groupBy(kept, ({ group }) => group)].map(([name, rows]) => ({
-    name,
-    rows,
-    total: scoreColumnTotals(rows),
-  }))
   return {
-    rows: groups.flatMap(({ rows }) => rows),
-    groups,
+    rows: [...Map.groupBy(kept, ({ group }) => group).values()].flat(),
     total: scoreColumnTotals(kept),
     removed: all.filter(isRemoved),
     superseded: read.filter((row) => row.superseded && !isRemoved(row)).map(({ key }) => key),
