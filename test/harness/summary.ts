@@ -4,7 +4,8 @@ import type { ProgressEvent, ReportContent } from '#shared/record/progress/event
 import type { RowChoice, SummaryAnswers } from '#shared/record/summaryAnswers.ts'
 import { createContext } from '#shared/plugins/year/summary/context.ts'
 import { draftSummary } from '#shared/plugins/year/summary/draft.ts'
-import { type SummaryEntry, hashText } from '#shared/plugins/year/summary/entries.ts'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
+import type { SummaryEntry } from '#shared/plugins/year/summary/entries.ts'
 import { summaryOutlineOf } from '#shared/plugins/year/summary/outline.ts'
 import { baselineOf, progressOf, reported } from './progress.ts'
 
@@ -77,11 +78,11 @@ type Options = {
 
 /** What release 0.4 stored to say which state of a row a rewording replaces. */
 export const hashesOf = ({ row, sentences }: SummaryEntry): string[] =>
-  (sentences.length > 0 ? sentences : [[row.status, '', row.goal?.actual].join()]).map(hashText)
+  (sentences.length > 0 ? sentences : [[row.status, '', row.goal?.actual].join()]).map(shortHashOf)
 
 /** What it stored for a ticked sentence of the plan. */
 export const tickOf = ({ prose }: Baseline, sentence: string): string =>
-  hashText((prose.find(({ text }) => text.includes(sentence))?.block ?? '') + sentence)
+  shortHashOf((prose.find(({ text }) => text.includes(sentence))?.block ?? '') + sentence)
 
 /** The stored choice that rewords a row as it stands after `entries`. */
 export function rewording(entries: readonly Entry[], words: string, text: string): RowChoice {

@@ -58,14 +58,11 @@ export function causeOf({ service, caddy, addresses }: Sight, domain: string): C
 
 const IssuerError = z.object({ identifier: z.string(), issuer: z.string(), error: z.string() })
 
-/** The journal also has systemd's own lines. */
-const issuerErrorIn = (line: string): z.infer<typeof IssuerError> | [] =>
-  parseUntrustedJson(IssuerError, line) ?? []
-
 /** Let's Encrypt's last reason. Debian's Caddy then tries ZeroSSL, which always refuses its account. */
 export const refusalIn = (log: readonly string[], domain: string): string | undefined =>
   log
-    .flatMap(issuerErrorIn)
+    // The journal also has systemd's own lines.
+    .flatMap((line) => parseUntrustedJson(IssuerError, line) ?? [])
     .findLast(({ identifier, issuer }) => identifier === domain && !issuer.includes('zerossl'))?.error
 
 const logOf = (lines: string[]): string => (lines.length === 0 ? '' : `\n${quoted(lines.join('\n'))}`)

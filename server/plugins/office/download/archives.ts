@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import {
   cpSync,
   globSync,
@@ -69,12 +69,7 @@ const writeTarball = (file: string, cwd: string, top: string, level: Level): Pro
 function writeChecksums(out: string, prefix: string): void {
   const lines = readdirSync(out)
     .filter((name) => name.startsWith(prefix) && /\.(zip|tar\.gz)$/.test(name))
-    .map(
-      (name) =>
-        `${createHash('sha256')
-          .update(readFileSync(join(out, name)))
-          .digest('hex')}  ${name}\n`,
-    )
+    .map((name) => `${hash('sha256', readFileSync(join(out, name)))}  ${name}\n`)
   writeFileSync(join(out, 'SHA256SUMS'), lines.join(''))
 }
 

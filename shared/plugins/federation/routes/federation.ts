@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { MAX_YEAR, MEDIA_TYPES, MIN_YEAR } from '#shared/documents/export/formats.ts'
+import { DownloadLink, MAX_YEAR, MEDIA_TYPES, MIN_YEAR } from '#shared/documents/export/formats.ts'
 import { FILE_MEDIA_TYPES, FileHash } from '#shared/plan/files/file.ts'
 import { MAX_SCORES, ScoreList } from '#shared/record/progress/events.ts'
 import { ScoreReason } from '#shared/record/progress/scoreEvents.ts'
@@ -15,7 +15,6 @@ import { Empty } from '#shared/wire/fields.ts'
 import type { RouteGroup } from '#shared/wire/route.ts'
 
 const SubmissionParams = z.object({ submission: z.string().regex(/^[\w-]{22}$/) })
-const Link = z.object({ path: z.string(), expiresAt: z.number() })
 const ReviewedScore = ScoreList.element.extend({ reason: ScoreReason.optional() })
 const byStaff = { auth: 'session', role: seesAllPlans } as const
 
@@ -86,7 +85,7 @@ export const federationApi = {
     path: '/federation/submissions/:submission/download-link',
     summary: 'Create a ten-minute link to a submission as a Word file',
     params: SubmissionParams,
-    response: Link,
+    response: DownloadLink,
   },
   workbookLink: {
     ...byStaff,
@@ -94,7 +93,7 @@ export const federationApi = {
     path: '/federation/overview/download-link',
     summary: 'Create a ten-minute link to the overview as an Excel file',
     body: WorkbookRequest,
-    response: Link,
+    response: DownloadLink,
   },
   download: {
     method: 'GET',

@@ -1,10 +1,10 @@
-import { parseMonth } from '#shared/plan/calendar/spans.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Month, Plan } from '#shared/plan/plan.ts'
 import { formatGoal, formatPostponement } from '../progress/format.ts'
 import { countWork, isCountedRow, type Progress } from '../progress/rollUp.ts'
 import { isUnreported, type ProgressRow } from '../progress/rows.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
+import { monthAt } from '../summary/period.ts'
 import type { DraftNote } from '#shared/text/draftNotes.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
@@ -59,8 +59,6 @@ function describe(row: ProgressRow, lang: Plan['lang']): string {
 const taskKey = (text: string): string =>
   text.replace(/(?<=.)[，,（(](?:[经經][费費]|[负負][责責]|由).*|[\p{P}\s]/gu, '').toLowerCase()
 
-const monthIndex = (date: string): number => parseMonth(date.slice(0, 7))
-
 const SIGNATURE_LINE =
   /^\s*$|^[^，,。；;、]{0,30}(?:[会會校学學司园園院厂廠局处處月日\d]|committee|union)\s*$/iu
 
@@ -105,8 +103,8 @@ export function carryOver(
   const postponedMonth = ({ occurrences }: ProgressRow): Month | null => {
     const due = occurrences.length === 1 ? (occurrences[0]?.due ?? null) : null
     if (due === null || due <= span.last) return null
-    const month = monthIndex(due) - 12 * years
-    return month >= monthIndex(span.first) && month <= monthIndex(span.last) ? Number(due.slice(5, 7)) : null
+    const month = monthAt(due) - 12 * years
+    return month >= monthAt(span.first) && month <= monthAt(span.last) ? Number(due.slice(5, 7)) : null
   }
 
   const unfinished = rows.filter(isUnfinished)

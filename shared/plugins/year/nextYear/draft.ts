@@ -1,12 +1,11 @@
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
-import { monthOf, yearOf } from '#shared/plan/calendar/days.ts'
+import { isoDate } from '#shared/plan/calendar/days.ts'
 import { parseMonth } from '#shared/plan/calendar/spans.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { lunarFestivalsIn } from '#shared/plan/calendar/lunar.ts'
 import type { Month, Plan } from '#shared/plan/plan.ts'
 import { contentOfNodes } from '#shared/reading/inputs/planJson.ts'
 import { withBasis } from '#shared/reading/reader/entries.ts'
-import { twoDigits } from '#shared/reading/reader/values.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import type { Progress } from '../progress/rollUp.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
@@ -81,11 +80,8 @@ function shiftMonths(node: NodeJson, shift: Shift): void {
 
 function shiftFront(front: Front, { period }: Plan, shift: Shift): Front {
   const { documentNumber } = front
-  const month = (value: string | null): string | null => {
-    if (!value) return value
-    const index = parseMonth(value) + 12 * shift.by
-    return `${yearOf(index)}-${twoDigits(monthOf(index))}`
-  }
+  const month = (value: string | null): string | null =>
+    value && isoDate({ month: parseMonth(value) + 12 * shift.by, day: 1 }).slice(0, 7)
   return {
     ...front,
     ...(documentNumber && {

@@ -126,18 +126,9 @@ export function proposeSentence(row: Named, facts: SentenceFacts, lang: Lang): s
 
 /** The note of an expense names a purchase, and a sample's note says only that it is invented. */
 function factsOf(report: Report): SentenceFacts {
-  const { date, work, status, until, note, participants, honour, spent, value } = report
+  const { status, note, spent, value } = report
   const isSilent = isInventedNote(note ?? '') || (spent !== undefined && (status ?? value) === undefined)
-  return {
-    date,
-    asPlanned: true,
-    work,
-    status,
-    until,
-    note: isSilent ? undefined : note,
-    participants,
-    honour,
-  }
+  return { ...report, asPlanned: true, note: isSilent ? undefined : note }
 }
 
 /** False once another status has replaced the report's, as when postponed work was done after all. */

@@ -3,7 +3,7 @@
  * Work is recognised by the words of its name. A ticked measure is shown if its goal was missed; an unreported one is not.
  */
 import type { Doubt } from '#shared/documents/polish/sources.ts'
-import { hashOf } from '#shared/plan/lib/hash.ts'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import { isUnreported, type ProgressRow } from '../progress/rows.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
 import { caveatsOf, subjectOf } from './caveats.ts'
@@ -155,7 +155,7 @@ function setbackFinder({ rows }: Entered): (sentence: string) => string[] {
 }
 
 const doubt = (sentence: string, figure: string | null, reported: string[]): Doubt => ({
-  key: `doubt.${hashOf([sentence, figure, ...reported].join('\n')).toString(36)}`,
+  key: `doubt.${shortHashOf([sentence, figure, ...reported].join('\n'))}`,
   sentence,
   figure,
   reported,

@@ -1,5 +1,5 @@
 import { type Block, DEFAULT_NUMBERING, ENGLISH_NUMBERING, type Front } from '#shared/plan/blocks/block.ts'
-import { hashOf } from '#shared/plan/lib/hash.ts'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { imageAttrs } from '#shared/plan/blocks/image.ts'
 import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
@@ -102,7 +102,7 @@ function withGoalsTold(context: Context, theme: SummaryTheme, hasTable: boolean)
 
 function partOf(context: Context, theme: SummaryTheme, hasPhotos: boolean): DraftBlock[] {
   const texts = paragraphs(context, passagesOf(context, theme))
-  const name = `part-${hashOf(theme.id).toString(36)}`
+  const name = `part-${shortHashOf(theme.id)}`
   // It was only ticked. An empty line below it would outlast a pasted version.
   if (texts.length === 0 && theme.entries.length > 0) return [headingOf(name, theme.name)]
   return section(name, theme.name, [

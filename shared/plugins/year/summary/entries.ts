@@ -1,6 +1,6 @@
 /** What a summary says of one reported row. */
 import { type Attachment, isImageType } from '#shared/plan/files/file.ts'
-import { hashOf } from '#shared/plan/lib/hash.ts'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import { isShared } from '#shared/record/audience.ts'
 import type { ProgressRow } from '../progress/rows.ts'
 import { printedSentences } from '../progress/sentence.ts'
@@ -20,8 +20,6 @@ export type SummaryEntry = {
   /** Its first shared photo. */
   photo: Attachment | undefined
 }
-
-export const hashText = (text: string): string => hashOf(text).toString(36)
 
 /** How often a row that is due several times was done; '' if it always or never was. */
 export function timesDone({ words }: Context, { occurrences }: ProgressRow): string {
@@ -53,7 +51,7 @@ export function summaryEntryOf(
   if (omitted || (row.status === 'unreported' && reported.length === 0 && !hasRemark)) return null
   const times = timesDone(context, row)
   const outcome = [row.status, times, row.goal?.actual].join()
-  const hashes = (reported.length > 0 ? reported : [outcome]).map(hashText)
+  const hashes = (reported.length > 0 ? reported : [outcome]).map(shortHashOf)
   const isCurrent = replaces.every((hash) => hashes.includes(hash))
   const later = reported.filter((_, at) => !replaces.includes(hashes[at] ?? ''))
   const rewording = isCurrent && text?.trim() ? asSentence(text, words) : null

@@ -1,6 +1,6 @@
 /** What was entered for a summary: the facts that an assistant may use, and that the text is checked against. */
 import { formatDate } from '#shared/plan/calendar/formatDate.ts'
-import { hashOf } from '#shared/plan/lib/hash.ts'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import type { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
 import { formatReportDay, formatFigure, formatSpan, formatWhen } from '../progress/format.ts'
 import { isMet } from '../progress/goalResult.ts'
@@ -197,7 +197,7 @@ export function reportsStamp({ reports }: ProgressRow): string {
     [one.date, one.status, one.until, one.note, one.sentence],
     [one.participants, one.honour, one.value, one.outOf, one.rating, one.spent],
   ])
-  return reports.length === 0 ? '' : hashOf(JSON.stringify(contents)).toString(36)
+  return reports.length === 0 ? '' : shortHashOf(JSON.stringify(contents))
 }
 
 /** For `markDraftedFrom`. Give the progress that the summary covers. */

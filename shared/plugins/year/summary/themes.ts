@@ -1,12 +1,12 @@
 /** The default themes. A row's place in the plan or the calendar decides its theme, never its words. */
 import { monthOf, yearOf } from '#shared/plan/calendar/days.ts'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import type { Section } from '#shared/plan/plan.ts'
 import { toSimplified } from '#shared/reading/reader/text.ts'
 import type { ProgressRow } from '../progress/rows.ts'
 import { themeFinder } from '../progress/themes.ts'
 import { fullWidthEdits } from '#shared/text/punctuation.ts'
 import type { Context } from './context.ts'
-import { hashText } from './entries.ts'
 import { monthAt } from './period.ts'
 import { asName, asSentence, sentencesOfText, withoutListNumber } from './text.ts'
 
@@ -108,7 +108,7 @@ export function offeredSentences(
       .map((one) => ({
         theme,
         text: asSentence(one, words),
-        isTicked: ticked.includes(hashText(block + one)),
+        isTicked: ticked.includes(shortHashOf(block + one)),
       }))
   })
   return Map.groupBy(offered, ({ theme }) => theme)

@@ -1,5 +1,6 @@
 import type { Section } from '#shared/plan/plan.ts'
 import type { BaselineLine } from '../baseline/lines.ts'
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import { parsePoints, scoredClauses, evenShare } from './points.ts'
 
@@ -99,11 +100,9 @@ function outline(lines: readonly BaselineLine[]): Node[] {
   })
 }
 
-const plain = (text: string): string => scoredClauses(text)[0]?.text ?? text
-
 /** A long lead-in is named by its first sentence. */
 const labelOf = (node: Node | undefined): string =>
-  Array.from(plain(node?.text ?? '').split(/[。：:]/u)[0] ?? '')
+  Array.from(withoutPoints(node?.text ?? '').split(/[。：:]/u)[0] ?? '')
     .slice(0, MAX_LABEL_LENGTH)
     .join('')
 
@@ -149,13 +148,8 @@ function statedRows(node: Node): Candidate[] {
   return clauses.map(({ text, points }) => candidate(node, text + detail, points))
 }
 
-function rowsOfTables(lines: readonly BaselineLine[]): Candidate[] {
-  const tables: BaselineLine[][] = [[]]
-  for (const line of lines)
-    if (line.type === 'row') tables.at(-1)?.push(line)
-    else tables.push([])
-  return tables.flatMap(tableRows)
-}
+const rowsOfTables = (lines: readonly BaselineLine[]): Candidate[] =>
+  splitRuns(lines, (next, last) => next.type === 'row' && last.type === 'row').flatMap(tableRows)
 
 const under = (headings: Node[]): Candidate[] =>
   [...new Set(headings.flatMap(leavesOf))].map((leaf) => candidate(leaf, leaf.text, null))
