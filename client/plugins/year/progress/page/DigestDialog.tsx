@@ -5,17 +5,11 @@ import { CopyButton } from '../../../../ui/CopyButton.tsx'
 import { FormDialog } from '../../../../ui/Dialog.tsx'
 import { SelectField } from '../../../../ui/Select.tsx'
 import { useMe } from '../../../../ui/useMe.ts'
+import type { ViewProps } from '../report/target.ts'
 import { useWords } from '../useWords.ts'
-import type { ProgressView } from '../watchProgress.ts'
 import { monthOptions } from './months.ts'
 
-export function DigestDialog({
-  view: { progress, journal },
-  onClose,
-}: {
-  view: ProgressView
-  onClose: () => void
-}) {
+export function DigestDialog({ view: { progress, journal }, onClose }: ViewProps & { onClose: () => void }) {
   const { words, lang } = useWords()
   const { baseline } = progress
   // This page may be on loopback, or on https that colleagues do not trust.

@@ -1,5 +1,5 @@
 import { daysInMonth, isoDate } from '#shared/plan/calendar/days.ts'
-import { parseMonth } from '#shared/plan/calendar/spans.ts'
+import { parseDate, parseMonth } from '#shared/plan/calendar/spans.ts'
 import type { DateSpan } from '#shared/record/progress/events.ts'
 import { formatMonth } from '../../../../i18n/dates.ts'
 import type { Language } from '../../../../i18n/language.ts'
@@ -12,11 +12,7 @@ export function monthOptions(
   extra = 0,
 ): Record<string, string> {
   const days = [...dates]
-  for (
-    let month = parseMonth(span.first.slice(0, 7));
-    month <= parseMonth(span.last.slice(0, 7)) + extra;
-    month++
-  )
+  for (let { month } = parseDate(span.first); month <= parseDate(span.last).month + extra; month++)
     days.push(isoDate({ month, day: 1 }))
   const months = [...new Set(days.map((date) => date.slice(0, 7)))].sort()
   return Object.fromEntries(months.map((month) => [month, formatMonth(month, lang)]))

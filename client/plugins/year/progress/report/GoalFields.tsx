@@ -12,6 +12,9 @@ import { FigureInput } from './FigureInput.tsx'
 
 type Props = { goal: GoalProgress; draft: ReportChanges; onChange: (change: ReportChanges) => void }
 
+/** Empties a goal's result. */
+export const NO_RESULT: ReportChanges = { value: undefined, outOf: undefined, rating: undefined }
+
 /** Figures cannot be judged without a target. */
 export const countingsOf = ({ value, comparator }: GoalProgress): Counting[] =>
   value !== null || comparator === 'zero' ? Counting.options : ['units', 'rating']
@@ -112,9 +115,7 @@ export function GoalFields({ progress, goal, draft, onChange }: Props & { progre
           <CountingChoice
             options={countingsOf(goal)}
             value={draft.counting ?? null}
-            onChange={(counting) =>
-              onChange({ counting, value: undefined, outOf: undefined, rating: undefined })
-            }
+            onChange={(counting) => onChange({ counting, ...NO_RESULT })}
           />
         </fieldset>
       )}

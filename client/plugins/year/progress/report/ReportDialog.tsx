@@ -99,10 +99,7 @@ export function ReportDialog({ view, target, refused, onSent, onClose }: Props) 
   const files: Picked[] = picked ?? earlier?.files ?? []
   const audience = chosenAudience ?? (earlier?.files?.length && isShared(earlier) ? 'everyone' : 'writers')
 
-  const close = (): void => {
-    kept.discard()
-    onClose()
-  }
+  const close = kept.closing(onClose)
   const run = async (): Promise<void> => {
     const attached = files.length > 0 ? { files, audience } : { files: undefined, audience: undefined }
     for (const { upload } of files) if (upload) await view.files.add(upload)

@@ -14,7 +14,7 @@ import { dotted, useWords } from '../useWords.ts'
 import { ResultFields } from './DetailFields.tsx'
 import type { ReportChanges, ReportDraft } from './draft.ts'
 import { FigureInput } from './FigureInput.tsx'
-import { GoalFields } from './GoalFields.tsx'
+import { GoalFields, NO_RESULT } from './GoalFields.tsx'
 import { SentenceField } from './SentenceField.tsx'
 import { findRow } from './target.ts'
 
@@ -140,15 +140,7 @@ export function ReportFields(props: Props) {
             label={words.towardGoal}
             value={draft.goal ?? ''}
             options={[{ value: '', label: words.none }, ...goals]}
-            onChange={(key) =>
-              onChange({
-                goal: key || undefined,
-                counting: undefined,
-                value: undefined,
-                outOf: undefined,
-                rating: undefined,
-              })
-            }
+            onChange={(key) => onChange({ goal: key || undefined, counting: undefined, ...NO_RESULT })}
           />
           {goalFields}
         </>
