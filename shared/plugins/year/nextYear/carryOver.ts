@@ -1,10 +1,10 @@
+import { parseDate } from '#shared/plan/calendar/spans.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Month, Plan } from '#shared/plan/plan.ts'
 import { formatGoal, formatPostponement } from '../progress/format.ts'
 import { countWork, isCountedRow, type Progress } from '../progress/rollUp.ts'
 import { isUnreported, type ProgressRow } from '../progress/rows.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
-import { monthAt } from '../summary/period.ts'
 import type { DraftNote } from '#shared/text/draftNotes.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
@@ -103,8 +103,9 @@ export function carryOver(
   const postponedMonth = ({ occurrences }: ProgressRow): Month | null => {
     const due = occurrences.length === 1 ? (occurrences[0]?.due ?? null) : null
     if (due === null || due <= span.last) return null
-    const month = monthAt(due) - 12 * years
-    return month >= monthAt(span.first) && month <= monthAt(span.last) ? Number(due.slice(5, 7)) : null
+    const month = parseDate(due).month - 12 * years
+    const isInPeriod = month >= parseDate(span.first).month && month <= parseDate(span.last).month
+    return isInPeriod ? Number(due.slice(5, 7)) : null
   }
 
   const unfinished = rows.filter(isUnfinished)

@@ -1,5 +1,5 @@
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
-import { isoDate } from '#shared/plan/calendar/days.ts'
+import { isoMonth } from '#shared/plan/calendar/days.ts'
 import { parseMonth } from '#shared/plan/calendar/spans.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { lunarFestivalsIn } from '#shared/plan/calendar/lunar.ts'
@@ -80,8 +80,7 @@ function shiftMonths(node: NodeJson, shift: Shift): void {
 
 function shiftFront(front: Front, { period }: Plan, shift: Shift): Front {
   const { documentNumber } = front
-  const month = (value: string | null): string | null =>
-    value && isoDate({ month: parseMonth(value) + 12 * shift.by, day: 1 }).slice(0, 7)
+  const month = (value: string | null): string | null => value && isoMonth(parseMonth(value) + 12 * shift.by)
   return {
     ...front,
     ...(documentNumber && {

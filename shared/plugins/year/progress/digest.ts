@@ -1,4 +1,4 @@
-import { isoDate, monthOf } from '#shared/plan/calendar/days.ts'
+import { isoMonth, monthOf } from '#shared/plan/calendar/days.ts'
 import { parseMonth } from '#shared/plan/calendar/spans.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
 import { isDue, isLate, isOpenWork, isRoutine, expectedFrom } from './due.ts'
@@ -61,7 +61,7 @@ export function monthlyDigest(baseline: Baseline, state: ProgressState, month: s
   const { lang, title, currency } = baseline
   const words = PROGRESS_WORDS[lang]
   const end = `${month}-31`
-  const next = isoDate({ month: parseMonth(month) + 1, day: 1 }).slice(0, 7)
+  const next = isoMonth(parseMonth(month) + 1)
   const { work, counts, goals, budget, reports } = rollUp(baseline, state, [], end)
   const noted = notedIn(lang)
   const list = listIn(lang, MAX_LINES)
