@@ -11,6 +11,7 @@
  */
 import type { BlockId } from '#shared/plan/ids.ts'
 import { similarity } from '#shared/plan/compare/similarity.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { endsOf } from './anchorPositions.ts'
 import { type Anchor, SIDE_LENGTH } from './anchorSchema.ts'
 import { editedWords, resembles } from './editedWords.ts'
@@ -52,7 +53,7 @@ export type ResolvedAnchor =
 const QUOTE_LENGTH = 2_000
 
 /** Word's comments and a script's are placed in bulk, on one reading of the text. */
-const searchTexts = new WeakMap<DocPassages, SearchText>()
+const searchTextIn = memoizeWeak(({ passages }: DocPassages) => searchTextOf(passages))
 
 /** An anchor on these words; null when they are only white space. */
 export function anchorOn(source: DocPassages, span: SpotSpan): Anchor | null {
@@ -73,8 +74,7 @@ export function anchorOn(source: DocPassages, span: SpotSpan): Anchor | null {
     ...(below && { below }),
     digest: lineDigests(source, tight)[0],
   }
-  const search = searchTexts.get(source) ?? searchTextOf(passages)
-  searchTexts.set(source, search)
+  const search = searchTextIn(source)
   const lookAlikes = lookAlikesOf(search, anchor, tight)
   return { ...anchor, others: othersOf(search, anchor, tight), ...(lookAlikes && { lookAlikes }) }
 }

@@ -1,3 +1,4 @@
+import { countLeading } from '#shared/plan/lib/countLeading.ts'
 import type { Anchor } from './anchorSchema.ts'
 import type { DocPassages, Passage, Spot, SpotSpan } from './passages.ts'
 import { sharedEnd, sharedStart } from './sharedEnds.ts'
@@ -60,15 +61,9 @@ export const spanOfHit = (text: SearchText, { start, first, last }: QuoteHit, qu
 export function hitsOf({ flat, starts, twins }: SearchText, quote: string): QuoteHit[] {
   const hits: QuoteHit[] = []
   if (quote === '') return hits
-  let [first, last] = [0, 0]
-  const reach = (passage: number, at: number): number => {
-    let now = passage
-    while (now + 1 < starts.length && (starts[now + 1] ?? 0) <= at) now += 1
-    return now
-  }
+  const passageAt = (at: number): number => countLeading(starts, (start) => start <= at) - 1
   for (let start = flat.indexOf(quote); start >= 0; start = flat.indexOf(quote, start + 1)) {
-    first = reach(first, start)
-    last = reach(Math.max(first, last), start + quote.length - 1)
+    const [first, last] = [passageAt(start), passageAt(start + quote.length - 1)]
     if (!twins.has(first) && !twins.has(last)) hits.push({ start, first, last })
   }
   return hits

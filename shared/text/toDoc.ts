@@ -10,6 +10,7 @@ import {
   splitMarkedLines,
 } from '#shared/plan/blocks/marks.ts'
 import { mastheadOf } from '#shared/plan/blocks/masthead.ts'
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { mayLink } from './mayLink.ts'
 import { ATTRIBUTES, BODY, FRONT, LINK, NODES } from './schema.ts'
 import { writeDecisions } from './decisions.ts'
@@ -121,13 +122,11 @@ export function nodesOfBlocks(blocks: readonly Block[]): NodeJson[] {
       }
     } else if (block.cell !== undefined) {
       const { table, row, header, role, widths, rows: rowspan = 1, columns: colspan = 1 } = block.cell
-      let open: { table: number; node: NodeJson } | undefined = openTable
-      if (open?.table !== table) {
-        open = { table, node: withPage({ type: NODES.table, content: [] }, block) }
-        openTable = open
-        nodes.push(open.node)
+      if (openTable?.table !== table) {
+        openTable = { table, node: withPage({ type: NODES.table, content: [] }, block) }
+        nodes.push(openTable.node)
       }
-      const rows = open.node.content ?? []
+      const rows = openTable.node.content ?? []
       // A row that merged cells cover entirely has no block.
       while (rows.length <= row) rows.push({ type: NODES.tableRow, content: [] })
       const type = header ? NODES.tableHeader : NODES.tableCell
@@ -166,21 +165,8 @@ export function elementOf(node: NodeJson): Y.XmlElement {
 
 /** The binding has the text nodes beside each other in one text. */
 function childrenOf({ content = [] }: NodeJson): (Y.XmlElement | Y.XmlText)[] {
-  const children: (Y.XmlElement | Y.XmlText)[] = []
-  let run: NodeJson[] = []
-  const endRun = (): void => {
-    if (run.length > 0) children.push(textOf(run))
-    run = []
-  }
-  for (const child of content) {
-    if (child.type === 'text') run.push(child)
-    else {
-      endRun()
-      children.push(elementOf(child))
-    }
-  }
-  endRun()
-  return children
+  const runs = splitRuns(content, (next, last) => next.type === 'text' && last.type === 'text')
+  return runs.map((run) => (run[0].type === 'text' ? textOf(run) : elementOf(run[0])))
 }
 
 function textOf(run: readonly NodeJson[]): Y.XmlText {

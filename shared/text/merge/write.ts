@@ -2,6 +2,7 @@ import { diffChars } from 'diff'
 import * as Y from 'yjs'
 import { longestIncreasingSubsequence } from '#shared/plan/compare/longestIncreasingSubsequence.ts'
 import { pairBy } from '#shared/plan/compare/pairBy.ts'
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { BODY, FRONT, NODES } from '../schema.ts'
 import { nestLists } from './lists.ts'
 import { decodeMarks } from './marks.ts'
@@ -28,14 +29,10 @@ const textNode = (runs: readonly Run[]): Node => ({ ...createNode(TEXT), runs })
 
 /** A node's children as the binding stores them: one text between hard breaks. */
 function contentOf(node: Node): Node[] {
-  const content: Node[] = []
-  let runs: Run[] = []
-  for (const run of node.runs) {
-    if (run.marks === HARD_BREAK) {
-      content.push(createNode(NODES.hardBreak))
-      runs = []
-    } else if (runs.push(run) === 1) content.push(textNode(runs))
-  }
+  const content = splitRuns(
+    node.runs,
+    (next, last) => next.marks !== HARD_BREAK && last.marks !== HARD_BREAK,
+  ).map((runs) => (runs[0].marks === HARD_BREAK ? createNode(NODES.hardBreak) : textNode(runs)))
   return [...content, ...node.children]
 }
 

@@ -1,5 +1,6 @@
 /** Divides the edits of blocks that stay where they are: text by clause, and a table by row, column and cell. */
 import { fieldsIn, withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { NODES } from '../../schema.ts'
 import { pushAll, spliced } from '../arrays.ts'
 import { sameContent } from '../attributes.ts'
@@ -93,16 +94,10 @@ function byClause({ from, to }: ChangedGroup): ChangedGroup[] {
   const script = createScript(lines)
   if (script === null) return []
   const { base, kept } = script
-  const clauses: Hunk[][] = []
   const bySentence = movesValues({ from, to })
   // The script moves words that went into a field, which would be a change of its own.
   if (bySentence && wordsOf(toNodes(base)) !== wordsOf(from)) return []
-  for (const hunk of script.hunks.ours) {
-    const clause = clauses.at(-1) ?? []
-    const last = clause.at(-1)
-    if (last === undefined || areApart(last, hunk, base, bySentence)) clauses.push([hunk])
-    else clause.push(hunk)
-  }
+  const clauses = splitRuns(script.hunks.ours, (hunk, last) => !areApart(last, hunk, base, bySentence))
   const edited = clauses.map((hunks) =>
     hunks.reduceRight((all, hunk) => spliced(all, hunk.from, hunk.to - hunk.from, hunk.inserted), base),
   )

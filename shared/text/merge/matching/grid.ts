@@ -82,10 +82,9 @@ export function matchAdditions(base: TrackGrid, ours: TrackGrid, theirs: TrackGr
         return { track, signature: JSON.stringify([anchor, hasHeading ? texts[0] : texts]) }
       })
     }
-    const others = new Map<string, Track[]>()
-    for (const { track, signature } of additions(theirs)) addTo(others, signature, track)
+    const others = Map.groupBy(additions(theirs), ({ signature }) => signature)
     for (const { track, signature } of additions(ours))
-      track.key = others.get(signature)?.shift()?.key ?? track.key
+      track.key = others.get(signature)?.shift()?.track.key ?? track.key
   }
 }
 

@@ -1,6 +1,6 @@
 /** Finds the replacements that a side made throughout the plan, such as 2026 → 2027 or full-width punctuation. */
 import { diffArrays } from 'diff'
-import { addTo, type Node, ownText } from '../node.ts'
+import { type Node, ownText } from '../node.ts'
 import { pairBlocks } from '../pair.ts'
 import { hasFigure, isHan } from '../tokens.ts'
 
@@ -111,13 +111,12 @@ function explain(
 
 /** Both lists are text blocks in document order, those in cells included. */
 export function findSubstitutions(base: readonly Node[], side: readonly Node[]): Substitution[] {
-  const groups = new Map<string, TextSubstitution[]>()
   const pairs = pairBlocks(base, side)
-  for (const [index, node] of side.entries()) {
+  const all = side.flatMap((node, index) => {
     const original = base[pairs[index] ?? -1]
-    for (const change of original === undefined ? [] : changesBetween(original, node))
-      addTo(groups, `${change.removed}\0${change.inserted}`, change)
-  }
+    return original === undefined ? [] : changesBetween(original, node)
+  })
+  const groups = Map.groupBy(all, ({ removed, inserted }) => `${removed}\0${inserted}`)
   const plan = base.map(ownText).join('\n')
   return [...groups].flatMap(([key, changes]) => {
     const [removed = '', inserted = ''] = key.split('\0')

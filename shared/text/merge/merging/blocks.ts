@@ -1,4 +1,5 @@
 /** Three-way merge of a sequence of blocks: the body, or the content of a cell. */
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { NODES } from '../../schema.ts'
 import { arrange, type ClusterResult } from './arrange.ts'
 import { type MergeChildren, mergeNode } from './assemble.ts'
@@ -89,13 +90,11 @@ function strayRuns(
   result: ReadonlyMap<string, Node>,
 ): [number, number][] {
   const [wanted, present] = [firstIds(patch.to), firstIds(patch.from)]
-  const runs: [number, number][] = []
-  for (const { node, index } of ours) {
-    if (!hasId(node, wanted)) continue
-    const last = runs.at(-1)
-    if (last?.[1] === index) last[1]++
-    else runs.push([index, index + 1])
-  }
+  const indexes = ours.flatMap(({ node, index }) => (hasId(node, wanted) ? index : []))
+  const runs = splitRuns(indexes, (next, last) => next === last + 1).map((run): [number, number] => [
+    run[0],
+    run[0] + run.length,
+  ])
   const isLacking = ({ key, node }: TokenLine): boolean => !result.has(key) && !hasId(node, present)
   return runs.length > 1 ? runs.filter((run) => ours.slice(...run).every(isLacking)) : []
 }

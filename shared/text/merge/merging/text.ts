@@ -13,7 +13,6 @@ import {
 } from './conflict.ts'
 import { createScript, type Hunk, sameHunk, type ClusterHunks } from './hunks.ts'
 import {
-  addTo,
   isImage,
   mapVersions,
   type Node,
@@ -102,8 +101,7 @@ function classifyHunks(script: ClusterHunks): { hunks: Hunk[]; groups: Hunk[][] 
       sets.union(a, list.find((b) => arePair(a, b, script.base)) ?? a)
     }
   const hunks = [...theirs, ...ours].sort((a, b) => a.from - b.from)
-  const groups = new Map<Hunk, Hunk[]>()
-  for (const hunk of hunks) addTo(groups, sets.find(hunk), hunk)
+  const groups = Map.groupBy(hunks, (hunk) => sets.find(hunk))
   return {
     hunks,
     groups: [...groups.values()].filter((group) => new Set(group.map(({ side }) => side)).size > 1),
