@@ -121,6 +121,13 @@ export function appendRun(runs: Run[], text: string, marks: string): void {
   else runs.push({ text, marks })
 }
 
+/** These pieces of text, with neighbours of equal marks joined. */
+export function compactRuns(pieces: readonly Run[]): Run[] {
+  const runs: Run[] = []
+  for (const { text, marks } of pieces) appendRun(runs, text, marks)
+  return runs
+}
+
 /** Bounds-checked indexing. */
 export function at<T>(list: ArrayLike<T>, index: number): T {
   const value = list[index]

@@ -1,5 +1,5 @@
 import { spliced } from './arrays.ts'
-import { appendRun, HARD_BREAK, type Node, ownText, type Run } from './node.ts'
+import { compactRuns, HARD_BREAK, type Node, ownText } from './node.ts'
 import { marksPerUnit } from './tokens.ts'
 
 /** Replaces the UTF-16 range [from, to). `items` are the Yjs ids of the new text, if it has any. */
@@ -20,8 +20,6 @@ export function spliceText(node: Node, splices: readonly Splice[]): Node {
       .map((unit, index) => ({ text: unit, marks: inherited, item: items?.[index] ?? NaN }))
     units = spliced(units, from, to - from, added)
   }
-  const runs: Run[] = []
-  for (const unit of units) appendRun(runs, unit.text, unit.marks)
   const source = node.source && { source: { ...node.source, text: units.map(({ item }) => item) } }
-  return { ...node, runs, ...source }
+  return { ...node, runs: compactRuns(units), ...source }
 }

@@ -1,7 +1,7 @@
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { NUMERALS, splitTokens } from '#shared/plan/compare/splitTokens.ts'
 import { pushAll } from './arrays.ts'
-import { type Node, ownText, type Run } from './node.ts'
+import { compactRuns, HARD_BREAK, type Node, ownText, type Run } from './node.ts'
 
 export { splitTokens }
 
@@ -63,6 +63,12 @@ export const sameText = (a: Token, b: Token): boolean => a.text === b.text
 
 export const marksPerUnit = (runs: readonly Run[]): string[] =>
   runs.flatMap(({ text, marks }) => Array<string>(text.length).fill(marks))
+
+/** The inverse of `marksPerUnit`. */
+export const runsOfUnits = (text: string, marks: readonly string[]): Run[] =>
+  compactRuns(
+    text.split('').map((unit, at) => ({ text: unit, marks: unit === '\n' ? HARD_BREAK : (marks[at] ?? '') })),
+  )
 
 /** A line with only its break; `tokenize` adds the text of those that somebody changed. */
 export function createLine(node: Node, key: string, index: number): TokenLine {

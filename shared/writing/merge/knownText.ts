@@ -4,15 +4,7 @@ import { plainNodes } from '#shared/text/merge/applying/plainPatch.ts'
 import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
 import { decodeMarks, encodeMarks } from '#shared/text/merge/marks.ts'
-import {
-  appendRun,
-  HARD_BREAK,
-  idsOf,
-  type Node,
-  ownText,
-  type Run,
-  textOf,
-} from '#shared/text/merge/node.ts'
+import { compactRuns, HARD_BREAK, idsOf, type Node, ownText, textOf } from '#shared/text/merge/node.ts'
 import { type Body, hasId, isHeading, outlineLevel, until } from '#shared/text/merge/outline.ts'
 import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { blockIdsOf, isTable, withRowsOf } from './revert.ts'
@@ -85,14 +77,11 @@ export function withoutEntryMarks(known: Body, today: Body): Body {
   const texts = new Map(today.map((node) => [node.attrs['id'], ownText(node)]))
   return known.map((node) => {
     if (!hasEntryMarks(node) || texts.get(node.attrs['id']) === ownText(node)) return node
-    const runs: Run[] = []
-    for (const { text, marks } of node.runs)
-      appendRun(
-        runs,
-        text,
-        marks === HARD_BREAK ? marks : encodeMarks({ ...decodeMarks(marks), [READ_AS]: null }),
-      )
-    return { ...node, runs }
+    const runs = node.runs.map(({ text, marks }) => ({
+      text,
+      marks: marks === HARD_BREAK ? marks : encodeMarks({ ...decodeMarks(marks), [READ_AS]: null }),
+    }))
+    return { ...node, runs: compactRuns(runs) }
   })
 }
 

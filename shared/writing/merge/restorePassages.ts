@@ -8,10 +8,8 @@ import { isNamed } from '#shared/text/fromDoc.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { restoringChanges } from '#shared/text/merge/applying/restore.ts'
 import {
-  appendRun,
   createNode,
   deriveId,
-  HARD_BREAK,
   idsOf,
   isImage,
   type Node,
@@ -21,7 +19,7 @@ import {
   withoutSource,
 } from '#shared/text/merge/node.ts'
 import { type Body, hasId, monthsAttribute } from '#shared/text/merge/outline.ts'
-import { marksPerUnit } from '#shared/text/merge/tokens.ts'
+import { marksPerUnit, runsOfUnits } from '#shared/text/merge/tokens.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { NODES } from '#shared/text/schema.ts'
@@ -51,19 +49,12 @@ function spansOf(body: Body, block: Block): Span[] {
   return spans
 }
 
-function runsOf(text: string, marks: readonly string[]): Run[] {
-  const runs: Run[] = []
-  for (const [index, unit] of text.split('').entries())
-    appendRun(runs, unit, unit === '\n' ? HARD_BREAK : (marks[index] ?? ''))
-  return runs
-}
-
 /** A passage with the formatting that it had. */
 function formatted(earlier: Body, { block, from, to }: Placed): Run[] {
   const marks = Array<string>(block.text.length).fill('')
   for (const { node, start } of spansOf(earlier, block))
     for (const [offset, mark] of marksPerUnit(node.runs).entries()) marks[start + offset] = mark
-  return runsOf(block.text.slice(from, to), marks.slice(from, to))
+  return runsOfUnits(block.text.slice(from, to), marks.slice(from, to))
 }
 
 /** Where an offset of one text lies in a later wording of it. */
@@ -88,7 +79,7 @@ function withWords(earlier: Body, body: Body, passage: Placed, today: Block): Bo
   const span = spansOf(body, today).findLast(({ start }) => start <= offset)
   if (span === undefined) return null
   const [text, marks, at] = [ownText(span.node), marksPerUnit(span.node.runs), offset - span.start]
-  const runs = runsOf(text.slice(0, at) + block.text.slice(from, to) + text.slice(at), [
+  const runs = runsOfUnits(text.slice(0, at) + block.text.slice(from, to) + text.slice(at), [
     ...marks.slice(0, at),
     ...marksPerUnit(formatted(earlier, passage)),
     ...marks.slice(at),

@@ -1,6 +1,6 @@
 import { type WordingEdit, wordingEditsBetween } from '../../suggestion.ts'
-import { appendRun, HARD_BREAK, type Node, ownText, type Run } from '../node.ts'
-import { marksPerUnit } from '../tokens.ts'
+import { HARD_BREAK, type Node, ownText } from '../node.ts'
+import { marksPerUnit, runsOfUnits } from '../tokens.ts'
 
 /** The diff may replace "a disco " by "new branches ". That last space is unchanged, and says nothing about the words' marks. */
 const withoutLastSpace = (old: string, { from, to, insert }: WordingEdit): WordingEdit =>
@@ -18,8 +18,5 @@ export function nodeWithText(node: Node, text: string): Node {
     const added = Array<string>(insert.length).fill(inherited === HARD_BREAK ? '' : inherited)
     marks = marks.slice(0, from).concat(added, marks.slice(to))
   }
-  const runs: Run[] = []
-  for (const [index, unit] of text.split('').entries())
-    appendRun(runs, unit, unit === '\n' ? HARD_BREAK : (marks[index] ?? ''))
-  return { type: node.type, attrs: node.attrs, runs, children: node.children }
+  return { type: node.type, attrs: node.attrs, runs: runsOfUnits(text, marks), children: node.children }
 }
