@@ -120,10 +120,8 @@ export const isNamed = ({ id }: Pick<Block, 'id'>): boolean => !id.startsWith(PL
 
 export const idOfPlace = (place: number): BlockId => BlockId.parse(`${PLACE}${place}`)
 
-const idOf = (attrs: Attributes, place: number): BlockId => {
-  const parsed = BlockId.safeParse(attrs['id'])
-  return parsed.success ? parsed.data : idOfPlace(place)
-}
+export const idOrPlace = (id: unknown, place: number): BlockId =>
+  BlockId.safeParse(id).data ?? idOfPlace(place)
 
 export const toHeadingLevel = (value: unknown): HeadingLevel =>
   HEADING_LEVELS.find((level) => level === value) ?? 1
@@ -159,7 +157,7 @@ export function blocksOfNodes(nodes: readonly TextNode[], blocksBefore = 0, tabl
       )
       const lines = own.filter(({ type }) => type !== NODES.image).map(deepText)
       blocks.push({
-        id: idOf(item.attrs, place()),
+        id: idOrPlace(item.attrs['id'], place()),
         kind: 'listItem',
         ...blockText(joinMarkedText(lines, '\n')),
         list: { ordered, depth, index },
@@ -170,7 +168,7 @@ export function blocksOfNodes(nodes: readonly TextNode[], blocksBefore = 0, tabl
   }
   for (const node of nodes) {
     const { type, attrs, text, marks } = node
-    const id = idOf(attrs, place())
+    const id = idOrPlace(attrs['id'], place())
     const around = {
       lead: Text.parse(attrs['lead'] ?? null),
       tail: Text.parse(attrs['tail'] ?? null),
@@ -204,7 +202,7 @@ export function blocksOfNodes(nodes: readonly TextNode[], blocksBefore = 0, tabl
       for (const [index, { node: cell, ...cellPlace }] of placeCells(rows).entries()) {
         const role = parseColumnRole(cell.attrs['columnRole'])
         blocks.push({
-          id: idOf(cell.attrs, place()),
+          id: idOrPlace(cell.attrs['id'], place()),
           kind: 'cell',
           ...blockText(deepText(cell)),
           ...layoutOf(cell.children[0]?.attrs),
@@ -224,7 +222,7 @@ export function blocksOfNodes(nodes: readonly TextNode[], blocksBefore = 0, tabl
   return blocks
 }
 
-const bodyElements = (doc: Y.Doc): Y.XmlElement[] =>
+export const bodyElements = (doc: Y.Doc): Y.XmlElement[] =>
   doc
     .getXmlFragment(BODY)
     .toArray()

@@ -7,8 +7,9 @@
  */
 import * as Y from 'yjs'
 import { z } from 'zod'
-import { BlockId } from '#shared/plan/ids.ts'
-import { BODY, NODES } from './schema.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { NODES, TEXT_BLOCKS } from './schema.ts'
+import { bodyElements, idOrPlace } from './fromDoc.ts'
 
 export type Passage = { block: BlockId; text: string }
 export type Spot = { passage: number; offset: number }
@@ -25,18 +26,12 @@ export type DocPassages = {
   elements: Y.XmlElement[]
 }
 
-const WORDS: ReadonlySet<string> = new Set([NODES.heading, NODES.paragraph, NODES.goal, NODES.monthlyItem])
+const WORDS: ReadonlySet<string> = new Set(TEXT_BLOCKS)
 /** Nodes whose id stands for all the text blocks in them. */
 const HOLDERS: ReadonlySet<string> = new Set([NODES.listItem, NODES.tableHeader, NODES.tableCell])
 
 export const holdsWords = (type: string): boolean => WORDS.has(type)
 export const namesItsText = (type: string): boolean => HOLDERS.has(type)
-
-/** The id that a passage goes by; a block that has none yet is known by its place. */
-export const passageBlock = (id: unknown, place: number): BlockId => {
-  const parsed = BlockId.safeParse(id)
-  return parsed.success ? parsed.data : BlockId.parse(`at-${place}`)
-}
 
 const Delta = z.array(z.object({ insert: z.string().catch('') })).catch([])
 
@@ -64,10 +59,10 @@ export function passagesOfDoc(doc: Y.Doc): DocPassages {
         text += words
       } else if (child instanceof Y.XmlElement && child.nodeName === NODES.hardBreak) text += '\n'
     }
-    passages.push({ block: passageBlock(id, passage), text })
+    passages.push({ block: idOrPlace(id, passage), text })
     elements.push(element)
   }
-  for (const child of doc.getXmlFragment(BODY).toArray()) if (child instanceof Y.XmlElement) read(child, null)
+  for (const element of bodyElements(doc)) read(element, null)
   return { passages, pieces, elements }
 }
 

@@ -5,11 +5,11 @@ import {
   type DocPassages,
   namesItsText,
   type Passage,
-  passageBlock,
   passagesOfDoc,
   type SpotSpan,
   type Spot,
 } from '#shared/text/passages.ts'
+import { idOrPlace } from '#shared/text/fromDoc.ts'
 
 /** The editor's passages, with the position at which each one's words begin. */
 export type EditorPassages = { passages: Passage[]; starts: number[] }
@@ -25,7 +25,7 @@ export function passagesOfEditor(doc: Node): EditorPassages {
   const read = (node: Node, position: number, holder: unknown): void => {
     if (node.isTextblock) {
       const text = node.textBetween(0, node.content.size, undefined, '\n')
-      passages.push({ block: passageBlock(holder ?? node.attrs['id'], passages.length), text })
+      passages.push({ block: idOrPlace(holder ?? node.attrs['id'], passages.length), text })
       starts.push(position + 1)
       return
     }

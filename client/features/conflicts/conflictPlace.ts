@@ -6,7 +6,7 @@ import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { type Conflict, CONTEXT_LENGTH } from '#shared/text/merge/merging/conflict.ts'
 import { idsOf, type Node, textOf } from '#shared/text/merge/node.ts'
 import type { ChangeAuthors, TracedChange } from '#shared/wire/history.ts'
-import { blocksAndCellsIn } from '#shared/writing/merge/present.ts'
+import { blockNodes } from '#shared/writing/merge/revert.ts'
 
 /** A row's number says less about it than its words. */
 const SERIAL = /^[\d\s.、()（）]*$/u
@@ -46,7 +46,7 @@ export function movedWords(doc: Y.Doc, { kind, patch }: Conflict): string {
 function textsOf(nodes: readonly Node[], cell: string | null): Map<BlockId, string> {
   const entries: [unknown, string][] =
     cell === null
-      ? blocksAndCellsIn(nodes).map((node) => [idsOf(node)[0], textOf(node)])
+      ? blockNodes(nodes).map((node) => [idsOf(node)[0], textOf(node)])
       : [[cell, nodes.map(textOf).join('\n')]]
   return new Map(
     entries.flatMap(([id, text]) => {

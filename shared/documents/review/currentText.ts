@@ -6,7 +6,8 @@ import { type SearchText, searchTextOf } from '#shared/text/findQuote.ts'
 import { type Leaf, leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import type { Node } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
-import { type DocPassages, passageBlock, passagesOfDoc } from '#shared/text/passages.ts'
+import { type DocPassages, passagesOfDoc } from '#shared/text/passages.ts'
+import { idOrPlace } from '#shared/text/fromDoc.ts'
 import type { CommentRange } from './wordBody.ts'
 
 const QUOTE_LENGTH = 2_000
@@ -60,7 +61,7 @@ export class CurrentText {
 
 /** An anchor without positions, which is resolved by its quote. */
 const quoteAnchor = (block: string | undefined, quote: string): Anchor => ({
-  block: passageBlock(block, 0),
+  block: idOrPlace(block, 0),
   from: '',
   to: '',
   quote: quote.slice(0, QUOTE_LENGTH).toWellFormed(),

@@ -31,3 +31,6 @@ export function nextMarker(marker: string): string {
 /** Numbers of one list have the same key. 1、 and 1. are often mixed, while ① is a level below (1). */
 export const listKey = ({ level, text }: TypedNumber): number =>
   level < 3 || /\d/u.test(narrow(text)) ? level : 5
+
+export const withoutParagraphNumber = (text: string): string =>
+  text.slice(paragraphNumber(text)?.text.length ?? 0)

@@ -1,11 +1,12 @@
 import * as Y from 'yjs'
 import { isPositionsKey } from '../roots.ts'
-import { ATTRIBUTES, BODY, FRONT, NODE_DEPTH, NODES } from '../schema.ts'
+import { ATTRIBUTES, FRONT, NODE_DEPTH, NODES } from '../schema.ts'
 import { containerItem, firstItem } from '../yjsInternals.ts'
 import { flattenLists } from './lists.ts'
 import { encodeMarks } from './marks.ts'
 import { appendRun, type Attrs, HARD_BREAK, type Node, type Run } from './node.ts'
 import { upgradeFront } from '../frontValues.ts'
+import { bodyElements } from '../fromDoc.ts'
 
 /** A snapshot of a document, with its lists flattened. */
 export type Tree = { front: Attrs; body: readonly Node[] }
@@ -74,15 +75,7 @@ export function readElement(element: Y.XmlElement, depth = 1): Node {
 export const storedFront = (doc: Y.Doc): Attrs =>
   Object.fromEntries(Object.entries(doc.getMap(FRONT).toJSON()).filter(([key]) => !isPositionsKey(key)))
 
-export const readFront = (doc: Y.Doc): Attrs => upgradeFront(storedFront(doc))
-
 export function readTree(doc: Y.Doc): Tree {
-  const elements = doc
-    .getXmlFragment(BODY)
-    .toArray()
-    .filter((child) => child instanceof Y.XmlElement)
-  return {
-    front: readFront(doc),
-    body: flattenLists(elements.map((element) => readElement(element))),
-  }
+  const body = flattenLists(bodyElements(doc).map((element) => readElement(element)))
+  return { front: upgradeFront(storedFront(doc)), body }
 }

@@ -7,17 +7,16 @@ import { isNameAndPrice } from '#shared/reading/reader/sums.ts'
 import type { DecideSection, OperationRefusal } from '../operations.ts'
 import type { WorkingCopy } from '../change/workingCopy.ts'
 import { type PlacedSum, sumsOfPlan } from './sums.ts'
+import { isCountedSum } from './totals.ts'
 
 export type SectionSums = { heading: BlockId; sums: { sum: Sum; isTicked: boolean }[] }
-
-const isCounted = ({ role }: PlacedSum): boolean => role === 'cost' || role === 'entry'
 
 /** The sums right below a heading. Totals are not among them, nor sums that cannot be counted as they stand. */
 const sumsUnder = (text: PlanReading, heading: BlockId): PlacedSum[] =>
   sumsOfPlan(text).filter(
     (one) =>
       one.line.section?.block === heading &&
-      (isCounted(one) || (one.role === 'leftOut' && one.shape !== 'rate' && one.shape !== 'partial')),
+      (isCountedSum(one) || (one.role === 'leftOut' && one.shape !== 'rate' && one.shape !== 'partial')),
   )
 
 /** The section that holds a block. Its counted sums start ticked, and its undecided lines of a name and a price. */
@@ -35,7 +34,7 @@ export function sectionSums(text: PlanReading, block: BlockId): SectionSums | nu
     isNameAndPrice(line)
   const sums = sumsUnder(text, heading).map((one) => ({
     sum: one.sum,
-    isTicked: isCounted(one) || isProposed(one),
+    isTicked: isCountedSum(one) || isProposed(one),
   }))
   return sums.length > 0 ? { heading, sums } : null
 }

@@ -4,7 +4,7 @@ import { READ_AS, type ReadAs } from '#shared/plan/blocks/readAs.ts'
 import { sharedEnd, sharedStart } from '#shared/text/sharedEnds.ts'
 import { decodeMarks, encodeMarks } from '#shared/text/merge/marks.ts'
 import { at, HARD_BREAK } from '#shared/text/merge/node.ts'
-import { holdsWords } from '#shared/text/passages.ts'
+import { firstUnits, holdsWords, lastUnits } from '#shared/text/passages.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { type Character, charactersOf, charactersText, withoutOrigin } from './characters.ts'
 import { attach, detach, EditableElement, indexOf, isList, parentElement } from './editableTree.ts'
@@ -14,9 +14,9 @@ const paragraphsIn = (element: EditableElement): EditableElement[] =>
 
 /** How many units both texts have at their start and at their end, without half of a surrogate pair. */
 function sharedEnds(old: string, text: string): [start: number, end: number] {
-  const start = old.slice(0, sharedStart(old, text)).replace(/[\uD800-\uDBFF]$/u, '').length
+  const start = firstUnits(old, sharedStart(old, text)).length
   const end = sharedEnd(old.slice(start), text.slice(start))
-  return [start, old.slice(old.length - end).replace(/^[\uDC00-\uDFFF]/u, '').length]
+  return [start, lastUnits(old, end).length]
 }
 
 export class BlockWords {

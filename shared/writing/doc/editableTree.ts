@@ -1,7 +1,7 @@
 /** A mutable view of a document's body, in which blocks are found by their ids. It reads and writes only what steps touch. */
 import * as Y from 'yjs'
 import { BlockId } from '#shared/plan/ids.ts'
-import { idOfPlace } from '#shared/text/fromDoc.ts'
+import { idOrPlace } from '#shared/text/fromDoc.ts'
 import { changedKeys } from '#shared/text/merge/node.ts'
 import { holdsWords, namesItsText } from '#shared/text/passages.ts'
 import { NODES } from '#shared/text/schema.ts'
@@ -141,7 +141,7 @@ export class EditableTree {
     this.newId = newId
     const blocks = this.root.children.flatMap((child) => blocksIn(child, true))
     for (const [place, block] of blocks.entries()) {
-      const id = BlockId.safeParse(block.id).data ?? idOfPlace(place)
+      const id = idOrPlace(block.id, place)
       if (!this.byId.has(id)) this.byId.set(id, block)
     }
   }

@@ -1,6 +1,6 @@
 /** Accepts a suggestion: turns what it stores into a change, and applies that or says what is in the way. */
 import type * as Y from 'yjs'
-import { paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
+import { paragraphNumber, withoutParagraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import { type WordingEdit, wordingEditsBetween } from '#shared/text/suggestion.ts'
@@ -66,7 +66,7 @@ function changeOf(body: Body, { anchor, base }: Based, wording: string, isExact:
     from,
     edits.reduceRight((all, edit) => all.slice(0, edit.from) + edit.insert + all.slice(edit.to), text),
   )
-  const rest = ownText(to).slice(isExact ? 0 : (paragraphNumber(ownText(to))?.text.length ?? 0))
+  const rest = isExact ? ownText(to) : withoutParagraphNumber(ownText(to))
   // A cell keeps its paragraph.
   const isEmptied = rest.trim() === '' && place.cell === null
   return { version: 1, ...place, move: [], from: [from], to: isEmptied ? [] : [to] }

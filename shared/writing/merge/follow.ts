@@ -16,6 +16,7 @@ import {
   fieldsOfRow,
   fieldWordsIn,
   hasSameValue,
+  rowsByTitle,
   type VersionedRow,
   rowsIn,
   rowsOfBlock,
@@ -92,9 +93,6 @@ const isLoose = ({ entry, version, block }: VersionedRow): boolean =>
 const ownsBlock = (row: VersionedRow): boolean =>
   !isLoose(row) && rowsOfBlock(row.version, row.block).every((one) => one === row || one.kind !== row.kind)
 
-const rowsByTitle = memoizeWeak((version: Version) =>
-  Map.groupBy(rowsIn(version), ({ cells }) => cells.title),
-)
 const namesakesIn = (version: Version, { cells }: VersionedRow): VersionedRow[] =>
   rowsByTitle(version).get(cells.title) ?? []
 

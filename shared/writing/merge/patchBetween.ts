@@ -1,5 +1,5 @@
 /** Expresses the difference between two texts as a single change, such as the one that a conflict stores. */
-import { createChange } from '#shared/text/merge/applying/divideEdits.ts'
+import { createChange, ROWS_AROUND } from '#shared/text/merge/applying/divideEdits.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { trimCommon } from '#shared/text/merge/applying/patchText.ts'
 import { idsOf, type Node, sameNode, withoutSource } from '#shared/text/merge/node.ts'
@@ -7,9 +7,6 @@ import type { Body } from '#shared/text/merge/outline.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { hasSpans } from './revert.ts'
-
-/** A change of table rows also stores this many rows above and below, to find its place later. */
-const ROWS_AROUND = 2
 
 const differing = (a: Body, b: Body): { start: number; before: Body; after: Body } =>
   trimCommon(a, b, (node) => JSON.stringify(withoutSource(node)))
@@ -42,14 +39,13 @@ function tableChange(body: Body, table: Node, wanted: Node): StoredChange {
 
 /** One change from `body` to `wanted`, since a conflict is chosen as a whole. Null if they are equal. */
 export function patchBetween(body: Body, wanted: Body): StoredChange | null {
-  const { before, after } = differing(body, wanted)
+  const { start, before, after } = differing(body, wanted)
   const [[from], [to]] = [before, after]
   if (before.length === 1 && after.length === 1 && from?.type === NODES.table && to?.type === NODES.table)
     return tableChange(body, from, to)
   if (from === undefined && to === undefined) return null
   const [change, other] = changesBetween(body, wanted)
   if (change !== undefined && other === undefined) return change
-  const { start } = differing(body, wanted)
   // A change that only inserts includes the block above, to find its place later.
   const above = from === undefined ? body.slice(Math.max(0, start - 1), start) : []
   return createChange(body, { from: [...above, ...before], to: [...above, ...after] })

@@ -8,25 +8,19 @@ import {
 import { idsOf, type Node, ownText, textOf } from '#shared/text/merge/node.ts'
 import type { Body } from '#shared/text/merge/outline.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
-import { NODES } from '#shared/text/schema.ts'
 import { applyOurPatch } from './resolve.ts'
 import { isAboutSum } from './sumChoice.ts'
+import { blockNodes } from './revert.ts'
 
 /** Takes the place of a conflict's own versions. */
 export type Present = Pick<Conflict, 'theirs'> & Partial<Pick<Conflict, 'base' | 'ours' | 'before' | 'after'>>
-
-/** A table's blocks are its cells. */
-export const blocksAndCellsIn = (nodes: Body): Node[] =>
-  nodes.flatMap((node) =>
-    node.type === NODES.table || node.type === NODES.tableRow ? blocksAndCellsIn(node.children) : node,
-  )
 
 const idOf = (node: Node): string => idsOf(node)[0] ?? ''
 
 /** The blocks of `body` that a conflict is about. */
 function passageOf(body: Body, { patch: { cell, from, to } }: Conflict): Node[] {
-  const ids = new Set(cell === null ? blocksAndCellsIn([...from, ...to]).map(idOf) : [cell])
-  return blocksAndCellsIn(body).filter((node) => ids.has(idOf(node)))
+  const ids = new Set(cell === null ? blockNodes([...from, ...to]).map(idOf) : [cell])
+  return blockNodes(body).filter((node) => ids.has(idOf(node)))
 }
 
 /** The value that the text has, for a conflict that is not about words. Undefined if it cannot be told. */
@@ -55,7 +49,7 @@ export const conflictStamp = (tree: Tree, conflict: Conflict): string =>
     valueIn(tree, conflict),
     isAboutSum(conflict) && [
       tree.front,
-      blocksAndCellsIn(tree.body)
+      blockNodes(tree.body)
         .filter((node) => idOf(node) === conflict.block)
         .map(textOf),
     ],
@@ -87,7 +81,7 @@ const isAsMerged = ({ patch }: Conflict, merged: string, now: string): boolean =
 function wordsIn(tree: Tree, conflict: Conflict): Present | null {
   const { base, ours, theirs, patch } = conflict
   const passage = passageOf(tree.body, conflict)
-  const [merged, now] = [describe(blocksAndCellsIn(patch.from)), describe(passage)]
+  const [merged, now] = [describe(blockNodes(patch.from)), describe(passage)]
   if (isAsMerged(conflict, merged, now)) return null
   const result = applyOurPatch(tree, conflict)
   const chosen = 'tree' in result ? result.tree : result.forced

@@ -1,6 +1,6 @@
 /** Writes wanted rows with the table's own operations, such as "set this task's budget to 900元". */
 import type { BlockId } from '#shared/plan/ids.ts'
-import { paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
+import { paragraphNumber, withoutParagraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { ChangedWords } from '../fields/rewrite.ts'
 import type { Operation, RowRef } from '../operations.ts'
 import { writeInMerge } from '../write.ts'
@@ -14,7 +14,6 @@ import {
   type VersionedRow,
   rowsIn,
   sentenceIn,
-  withoutParagraphNumber,
   fieldWordsIn,
 } from './rows.ts'
 import { blocksByIdIn, type Version, type Versioner } from './version.ts'

@@ -3,7 +3,7 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import { FIELD_NAMES, type FieldName, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
+import { withoutParagraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { bareWords } from '#shared/plan/compare/similarity.ts'
 import { balanceKindOf } from '#shared/reading/reader/sums.ts'
@@ -89,6 +89,10 @@ const rowsByBlock = memoizeWeak((version: Version) =>
 
 export const rowsOfBlock = (version: Version, id = ''): VersionedRow[] => rowsByBlock(version).get(id) ?? []
 
+export const rowsByTitle = memoizeWeak((version: Version) =>
+  Map.groupBy(rowsIn(version), ({ cells }) => cells.title),
+)
+
 export const budgetOf = ({ entry, version }: VersionedRow): PlacedSum | undefined =>
   entry && budgetsIn(version.text).get(entry)
 
@@ -152,9 +156,6 @@ function withoutValue(text: string, value: string): string {
   const at = text.indexOf(value)
   return at < 0 ? text : text.slice(0, at).replace(/\b[a-z]{2} $/iu, '') + text.slice(at + value.length)
 }
-
-export const withoutParagraphNumber = (text: string): string =>
-  text.slice(paragraphNumber(text)?.text.length ?? 0)
 
 const linesIn = memoizeWeak(({ text: { text } }: Version) => {
   const { blocks } = text

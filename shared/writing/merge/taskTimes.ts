@@ -6,7 +6,7 @@ import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { StoredChange, TaskTime } from '#shared/text/merge/storedChange.ts'
 import { isVouchedFor } from '#shared/plan/decisions/parts.ts'
 import { matchingRowsIn } from './follow.ts'
-import { type VersionedRow, rowsIn } from './rows.ts'
+import { rowsByTitle, type VersionedRow, rowsIn } from './rows.ts'
 import { blocksByIdIn, type Version } from './version.ts'
 
 type Tasks = NonNullable<StoredChange['tasks']>
@@ -80,10 +80,6 @@ const isKnown = (time: string, { from, to }: TaskTime): boolean => time === from
  */
 const wasEdited = ({ entry, version }: VersionedRow): boolean =>
   !!entry && isVouchedFor(entry, version.decisions)
-
-const rowsByTitle = memoizeWeak((version: Version) =>
-  Map.groupBy(rowsIn(version), ({ cells }) => cells.title),
-)
 
 /** A colleague's time for a task that the change redates or deletes: July, if the change has the picnic go from May to June. */
 function overriddenTime({ times = [], isTimeCell, repeated }: Tasks, today: Version): string | undefined {

@@ -31,7 +31,7 @@ export type ChangeSelection = { blocks: readonly string[]; moved: readonly strin
 const CLAUSE_END = /^[，。；：！？,.;:!?\n]?$/u
 const SENTENCE_END = /^[。！？.!?\n]?$/u
 /** Rows on each side that a row's change keeps, to find its place. */
-const ROWS_AROUND = 2
+export const ROWS_AROUND = 2
 /** Among merged cells each change of rows stores the whole table. Beyond so many rows in all, about 1 MB, they are one change. */
 const MAX_STORED_ROWS = 1_000
 

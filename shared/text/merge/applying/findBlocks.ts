@@ -15,7 +15,8 @@ export type FoundBlocks = {
 export function findBlocks(body: Body, change: StoredChange): FoundBlocks {
   const { cell, from, to, after, before, preceding, places = [] } = change
   const ids = [...from, ...to].flatMap(idsOf)
-  if (from[0] === undefined) return { blocks: body.filter((node) => hasId(node, ids)), context: [] }
+  const byIds = (): FoundBlocks => ({ blocks: body.filter((node) => hasId(node, ids)), context: [] })
+  if (from[0] === undefined) return byIds()
   const following = [...(before ?? []), ...from.flatMap(idsOf), ...places.flatMap(({ below }) => below)]
   // Half of a split heading is a heading too.
   const unknownBehind = (index: number): Body =>
@@ -68,7 +69,5 @@ export function findBlocks(body: Body, change: StoredChange): FoundBlocks {
   const isJoined = held.some(({ tokens }) =>
     tokens.some(({ base }) => base !== null && base.line.index >= context.length),
   )
-  return isJoined
-    ? { blocks: nodesOf(held), context }
-    : { blocks: body.filter((node) => hasId(node, ids)), context: [] }
+  return isJoined ? { blocks: nodesOf(held), context } : byIds()
 }

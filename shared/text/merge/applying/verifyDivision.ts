@@ -1,5 +1,5 @@
 /** Tries a division on its base. Where the changes do not add up to the wanted text, one larger change replaces them. */
-import { paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
+import { withoutParagraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
 import { spliced } from '../arrays.ts'
 import { bodyAfter } from './change.ts'
 import { listLinesOfBody } from '../merging/listNumbers.ts'
@@ -9,8 +9,6 @@ import { createChange } from './divideEdits.ts'
 import { type Body, isHeading, monthsAttribute } from '../outline.ts'
 import { type Node, sameList, textOf } from '../node.ts'
 import type { StoredChange } from '../storedChange.ts'
-
-const withoutNumber = (text: string): string => text.slice(paragraphNumber(text)?.text.length ?? 0)
 
 const asWritten = (text: string): string => text
 
@@ -38,7 +36,7 @@ function addsUp(changes: readonly StoredChange[], base: Body, wanted: Body): boo
   )
   const first = bodyAfter(all, base)
   // Applying counts a typed list again, which its author may not have done.
-  if (first === null || !readsAlike(first, wanted, withoutNumber)) return false
+  if (first === null || !readsAlike(first, wanted, withoutParagraphNumber)) return false
   return [
     ...(all.length > 1 ? [all.toReversed()] : []),
     ...(moves && others.length > 0 ? [[...others, ...moves]] : []),

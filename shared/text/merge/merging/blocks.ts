@@ -26,9 +26,6 @@ import { clusterConflict, keepTheirs, mergeCluster } from './text.ts'
 import type { TokenLine } from '../tokens.ts'
 import { findMisaligned } from './wordCounts.ts'
 
-/** How many preceding blocks a conflict remembers, in case the nearest are deleted before it is decided. */
-const ANCHORS = 4
-
 const mergeChildren: MergeChildren = (nodes, report) =>
   nodes.base.type === NODES.table
     ? mergeTable(nodes, mergeBlocks, report)
@@ -64,10 +61,10 @@ function locate(
   for (const { key, node } of [...preceding].reverse()) {
     const survivor = result.get(key)
     nearest ??= survivor
-    if (survivor !== undefined || anchors.length < ANCHORS) anchors.push(survivor ?? node)
-    if (anchors.length >= 2 * ANCHORS) break
+    if (survivor !== undefined || anchors.length < REMEMBERED_NEIGHBOURS) anchors.push(survivor ?? node)
+    if (anchors.length >= 2 * REMEMBERED_NEIGHBOURS) break
   }
-  conflict.patch.after = anchors.flatMap((node) => idsOf(node).slice(0, 1))
+  conflict.patch.after = firstIds(anchors)
   conflict.block ??= blockIdOfNode(nearest ?? result.values().next().value)
   const [[from], [to]] = [conflict.patch.from, conflict.patch.to]
   if (to !== undefined && from?.type === to.type && from.attrs['months'] !== to.attrs['months'])
@@ -139,7 +136,7 @@ function positionConflict(
   const versions = mapVersions(preceding, (list) => nodesOf(list.slice(-1)).map(ownText).join(''))
   const conflict = createConflict({ kind: 'position', block: blockIdOfNode(moved[0]), ...versions })
   locate(conflict, preceding.ours, result)
-  conflict.patch.move = moved.flatMap((node) => idsOf(node).slice(0, 1))
+  conflict.patch.move = firstIds(moved)
   return conflict
 }
 
