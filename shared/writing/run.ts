@@ -14,7 +14,7 @@ import {
 import { changeCost, deleteCost } from './costs/formerEntry.ts'
 import { decideSection } from './costs/sectionSums.ts'
 import { setBudget } from './costs/setBudget.ts'
-import { costAt, type PlacedSum, sumsOfBlock } from './costs/sums.ts'
+import { costAt, type PlacedSum, placedSum } from './costs/sums.ts'
 import { countAs, countFigure } from './costs/typedSum.ts'
 import { deleteEntry, deleteProse, dropEntry } from './entries/deleteEntry.ts'
 import { type Entry, entryIn, entryOfSource } from './fields/entry.ts'
@@ -129,11 +129,8 @@ function onCost(copy: WorkingCopy, ref: CostRef, operation: OnRow): OperationRef
   return null
 }
 
-function decide(copy: WorkingCopy, { sum: { block, start }, as, total }: DecideSum): OperationRefusal | null {
-  const sum = ifLeft(
-    copy,
-    sumsOfBlock(copy.first, block).find((one) => one.sum.start === start),
-  )
+function decide(copy: WorkingCopy, { sum: ref, as, total }: DecideSum): OperationRefusal | null {
+  const sum = ifLeft(copy, placedSum(copy.first, ref))
   if (sum === undefined) return 'gone'
   if (as === 'cost' && total !== undefined) return countAs(copy, sum, total)
   copy.decideSum(sum.words, as)

@@ -13,7 +13,7 @@ import { settleSums } from './costs/settle.ts'
 import { costAt } from './costs/sums.ts'
 import { followTotals } from './costs/totals.ts'
 import { dropProse, isOwnLine } from './entries/deleteEntry.ts'
-import { entryIn } from './fields/entry.ts'
+import { entryIn, listedIn } from './fields/entry.ts'
 import type { CellEdit } from './fields/row.ts'
 import { moveToMonthRow } from './schedule/monthRows.ts'
 import type { Operation, BlockSpan, OperationRefusal, RowRef, SetFields } from './operations.ts'
@@ -48,11 +48,7 @@ function inWritingOrder(copy: WorkingCopy, operations: readonly Operation[]): [n
     const target = targetOf(operation)
     if (target === null || !('kind' in target)) return target?.start ?? 0
     if (target.kind === 'cost') return target.index
-    const { plan } = copy.first
-    const listed = (target.kind === 'goal' ? plan.goals : plan.monthly).filter(
-      ({ block }) => block === target.block,
-    )
-    return target.span?.start ?? listed[target.index]?.start ?? 0
+    return target.span?.start ?? listedIn(copy.first.plan, target)[target.index]?.start ?? 0
   }
   const groups = Map.groupBy(
     operations.entries(),

@@ -191,8 +191,8 @@ export class WorkingCopy {
   }
 
   /** The words of an entry that was found in the text as it is now. */
-  entryOf({ reading, index }: FoundEntry): Entry | null {
-    return this.entryNow(reading.block, kindOf(reading), index)
+  entryOf(found: FoundEntry | undefined): Entry | null {
+    return found ? this.entryNow(found.reading.block, kindOf(found.reading), found.index) : null
   }
 
   /** A block's entry in the text as it is now, by an index that counts rejected entries too. */
@@ -235,8 +235,7 @@ export class WorkingCopy {
     }
     const before = ref.span ? undefined : foundAt(this.firstEntriesIn(ref.block), entry)
     if (before === undefined) return entryIn(this.read(), ref)
-    const now = this.follow(before)
-    return now ? this.entryOf(now) : null
+    return this.entryOf(this.follow(before))
   }
 }
 

@@ -17,7 +17,7 @@ import { deleteBlock } from '../entries/deleteEntry.ts'
 import { type ReadText, WorkingCopy } from '../change/workingCopy.ts'
 import { budgetRange, endOfBudget, removeEmptySection } from './budgetSection.ts'
 import { colonFor, fillsLine, replacing, costTitleSpan } from './costWords.ts'
-import { isTotalOfLines, type PlacedSum, sumsOfPlan, sumsOfBlock } from './sums.ts'
+import { isTotalOfLines, type PlacedSum, placedSum, sumsOfPlan, sumsOfBlock } from './sums.ts'
 
 /** Whether a plan's line is wrong, or was deleted from beside the other. The author's text then stays as it is. */
 function isAltered(plan: Plan, kind: BalanceKind): boolean {
@@ -43,14 +43,11 @@ function wordsFor(
   return { title: titles[kind], quote: showAmount({ ...amount, value: Math.abs(amount.value) }, lang) }
 }
 
-const placed = (text: ReadText, { block, start }: Sum): PlacedSum | undefined =>
-  sumsOfBlock(text, block).find(({ sum }) => sum.start === start)
-
 /** The edit that puts a balance line right. Null if it is right, or is no such line. */
 export function balanceEdit(text: ReadText, line: Sum): ReturnType<typeof replacing> | null {
   const kind = balanceKindOf(line)
   const amount = kind && balanceOf(text.plan)?.[kind]
-  const own = amount && placed(text, line)
+  const own = amount && placedSum(text, line)
   if (!kind || !amount || !own) return null
   const { title, quote } = wordsFor(text, kind, amount)
   if (title === line.title) return amount.value === signedValue(line) ? null : replacing(own.words, quote)
@@ -83,7 +80,7 @@ function addLine(copy: WorkingCopy, kind: BalanceKind, amount: Amount): void {
 }
 
 function removeLine(copy: WorkingCopy, line: Sum): void {
-  const [own, at] = [placed(copy.first, line), copy.indexOf(line.block)]
+  const [own, at] = [placedSum(copy.first, line), copy.indexOf(line.block)]
   const endsLine = own && !/\p{L}/u.test(copy.blocks[at]?.text.slice(own.words.end) ?? '')
   if (!endsLine || own.line.isRow || own.line.sums.length > 1 || !fillsLine(copy.first, own)) return
   deleteBlock(copy, line.block)

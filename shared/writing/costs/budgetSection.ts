@@ -6,7 +6,7 @@ import { balanceLines, sumShapeOf, sumsByCurrency } from '#shared/reading/reader
 import { endsSchedule, sectionKind } from '#shared/reading/reader/lines.ts'
 import { isTotalRow, parseMoney } from '#shared/reading/reader/values.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
-import { endOf, bodyEndIndex, sectionAround } from '../entries/addEntry.ts'
+import { endOf, bodyEndIndex, newHeading, sectionAround } from '../entries/addEntry.ts'
 import { rewriteCell } from '../entries/editEntry.ts'
 import { serialColumn } from '../schedule/serials.ts'
 import { cellBlocksOfTable, insertRow } from '../schedule/tableRows.ts'
@@ -22,16 +22,7 @@ const headsBudget = ({ level, text }: Block): boolean =>
 function addSection(copy: WorkingCopy): void {
   const closing = copy.first.plan.sections.find(({ level, kind }) => level === 1 && kind === 'closing')
   const end = closing ? copy.indexOf(closing.block) : bodyEndIndex(copy.blocks)
-  const text = HEADINGS[copy.first.plan.lang]
-  const heading: Block = {
-    id: copy.newId(),
-    kind: 'heading',
-    level: 1,
-    text,
-    number: null,
-    lead: null,
-    tail: null,
-  }
+  const heading = newHeading(copy.newId(), HEADINGS[copy.first.plan.lang])
   copy.apply({ type: 'insert', blocks: [heading], before: copy.blocks[endOf(copy.blocks, end)]?.id ?? null })
 }
 

@@ -7,7 +7,7 @@ import { addEntry } from '../entries/addEntry.ts'
 import { changeKind, type ToEntry } from '../entries/changeKind.ts'
 import { deleteEntry, dropEntry } from '../entries/deleteEntry.ts'
 import { blockWithFieldLines, writtenSpan } from '../entries/editEntry.ts'
-import { type Entry, entryIn, placedOf, readingOf } from '../fields/entry.ts'
+import { type Entry, entryIn, listedIn, placedOf, readingOf } from '../fields/entry.ts'
 import { wordsOfEntry } from '../entries/lists.ts'
 import type { ChangeRowKind, EntryRef, BlockSpan, OperationRefusal } from '../operations.ts'
 import type { FoundEntry, WorkingCopy } from '../change/workingCopy.ts'
@@ -50,8 +50,7 @@ export function makePlain(copy: WorkingCopy, words: BlockSpan): OperationRefusal
   const { block } = words
   if (copy.block(block) === undefined) return 'gone'
   for (const kind of ['goal', 'monthlyItem'] as const) {
-    const entries: Reading[] = kind === 'goal' ? first.plan.goals : first.plan.monthly
-    for (const [index, reading] of entries.filter((one) => one.block === block).entries()) {
+    for (const [index, reading] of listedIn(first.plan, { block, kind }).entries()) {
       const entry = overlap(quoteSpan(reading), words) && copy.entryAt({ block, kind, index })
       if (!entry) continue
       leaveSumsOut(copy, { block, kind, index })
@@ -143,8 +142,7 @@ export function makeEntry(
     const changes = { what: sum.title, budget }
     return addEntry(copy, { type: 'add', id: copy.newId(), kind, changes, ...(months && { months }) })
   }
-  const found = marked()
-  const entry = found && copy.entryOf(found)
+  const entry = copy.entryOf(marked())
   if (!entry) return 'gone'
   writeFields(copy, entry, { budget }, { keepsSentence: true })
   copy.decideSum(cost.words, 'subtotal')

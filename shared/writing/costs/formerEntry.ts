@@ -34,14 +34,10 @@ export function formerEntry(copy: WorkingCopy, cost: PlacedSum): FoundEntry | un
   })
 }
 
-function entryNow(copy: WorkingCopy, former: FoundEntry | undefined): Entry | null {
-  const now = former && copy.follow(former)
-  return now ? copy.entryOf(now) : null
-}
-
 /** A cost that was a task among others goes with its fields and its number. */
 export function deleteCost(copy: WorkingCopy, cost: PlacedSum): void {
-  const entry = entryNow(copy, formerEntry(copy, cost))
+  const former = formerEntry(copy, cost)
+  const entry = copy.entryOf(former && copy.follow(former))
   const isAlone = entry !== null && fillsBlock(entry) && fillsLine(copy.first, cost)
   if (entry === null || isAlone || deleteEntry(copy, entry) !== null) deleteSum(copy, cost)
 }
@@ -124,6 +120,6 @@ export function changeCost(
   setCost(copy, cost, others)
   // A sum in a later clause must be a part of the entry's words, or the rename would repeat it in a label.
   if (!cost.isLabelled && cost.words.end > quoteSpan(former.reading).end) markEntry(copy, former, cost)
-  const entry = entryNow(copy, former)
+  const entry = copy.entryOf(copy.follow(former))
   return entry ? renameEntry(copy, entry, shownSum(copy, cost).title, asTitle(what)) : 'gone'
 }

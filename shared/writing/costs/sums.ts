@@ -63,6 +63,9 @@ export const budgetsIn = memoizeWeak((reading: PlanReading): ReadonlyMap<Reading
   return placed
 })
 
+export const placedSum = (text: PlanReading, { block, start }: SumRef): PlacedSum | undefined =>
+  sumsOfBlock(text, block).find(({ sum }) => sum.start === start)
+
 export const costAt = (text: PlanReading, { block, index }: CostRef): PlacedSum | undefined =>
   sumsOfBlock(text, block).filter(({ role }) => role === 'cost')[index]
 

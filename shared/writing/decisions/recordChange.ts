@@ -6,7 +6,7 @@ import { isDrop } from '#shared/plan/decisions/parts.ts'
 import { entryMarksOf, isWholeLine, type LinePart } from '#shared/reading/reader/decisions.ts'
 import { budgetsIn, sumsAt, sumsOfPlan } from '../costs/sums.ts'
 import { fillsBlock } from '../entries/deleteEntry.ts'
-import { entryIn } from '../fields/entry.ts'
+import { entryIn, listedIn } from '../fields/entry.ts'
 import type { Operation } from '../operations.ts'
 import type { WorkingCopy } from '../change/workingCopy.ts'
 import { recordLines } from './recordLines.ts'
@@ -33,12 +33,8 @@ function decidedSums(copy: WorkingCopy, operations: readonly Operation[]): Set<o
     .flatMap(({ words, since }) => sumsAt(text, copy.passageNow(words, since)))
   const budgets = operations.flatMap((one) => {
     if (one.type !== 'set' || !one.changes.budget || one.entry.kind === 'cost') return []
-    const { block, kind, index } = one.entry
-    const entries = (kind === 'goal' ? text.plan.goals : text.plan.monthly).filter(
-      (entry) => entry.block === block,
-    )
-    const counted = entries[index] && budgetsIn(text).get(entries[index])
-    return counted ?? []
+    const entry = listedIn(text.plan, one.entry)[one.entry.index]
+    return (entry && budgetsIn(text).get(entry)) ?? []
   })
   return new Set([...expected, ...budgets].map(({ sum }) => sum))
 }

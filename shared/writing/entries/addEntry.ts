@@ -115,22 +115,29 @@ function placeInOrder(copy: WorkingCopy, entry: Addition): ReturnType<typeof usu
   return at === undefined || other !== undefined ? usual : { at, isNewSection: false }
 }
 
+const AUTOMATIC = { number: null, lead: null, tail: null }
+
+export const newHeading = (id: BlockId, text: string): Block => ({
+  id,
+  kind: 'heading',
+  level: 1,
+  text,
+  ...AUTOMATIC,
+})
+
 function addBlock(copy: WorkingCopy, entry: Addition, text: string, lang: Plan['lang']): void {
   const { id, kind, months } = entry
   const here = atCursor(copy, entry)
   const { at, isNewSection } = here === null ? placeInOrder(copy, entry) : { at: here, isNewSection: false }
-  const drawn = { number: null, lead: null, tail: null }
   const block: Block = {
     id,
     kind,
     text,
-    ...drawn,
+    ...AUTOMATIC,
     fix: null,
     ...(kind === 'monthlyItem' && { months, monthHeading: null }),
   }
-  const heading: Block[] = isNewSection
-    ? [{ id: copy.newId(), kind: 'heading', level: 1, text: HEADINGS[lang][kind], ...drawn }]
-    : []
+  const heading = isNewSection ? [newHeading(copy.newId(), HEADINGS[lang][kind])] : []
   const { blocks } = copy
   const next = blocks[at]
   copy.apply({ type: 'insert', blocks: [...heading, block], before: next?.id ?? null })

@@ -3,11 +3,11 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { listKey, paragraphNumber } from '#shared/plan/numbering/paragraphNumbers.ts'
-import { kindOf, overlap } from '#shared/reading/reader/entries.ts'
+import { overlap, type PlacedEntry } from '#shared/reading/reader/entries.ts'
 import { endOfItem } from '../change/blockLists.ts'
 import { fillsBlock } from './deleteEntry.ts'
 import { blockWithFieldLines, rotateWords, writtenSpan } from './editEntry.ts'
-import { entriesInText, type Entry, placedOf, readingOf } from '../fields/entry.ts'
+import { type Entry, ofKind, placedOf, readingOf } from '../fields/entry.ts'
 import { differingFields } from '../fields/fieldWords.ts'
 import { renumberLists } from './listNumbers.ts'
 import { wordsOfEntry } from './lists.ts'
@@ -106,8 +106,7 @@ export function moveLine(copy: WorkingCopy, id: BlockId, place: Place, otherId: 
   return true
 }
 
-const alikeIn = (entry: Entry): ReturnType<typeof entriesInText> =>
-  entriesInText(entry).filter(({ reading }) => kindOf(reading) === entry.kind)
+const alikeIn = (entry: Entry): readonly PlacedEntry[] => ofKind(entry, entry.kind)
 
 /** Several tasks in one cell or paragraph change places, and its numbers and punctuation stay. */
 function moveWords(copy: WorkingCopy, entry: Entry, place: Place, other: Entry): boolean {

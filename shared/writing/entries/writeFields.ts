@@ -73,8 +73,7 @@ export function writeFields(
   }
   for (const { block, text } of result.cells) rewriteCell(copy, block, text)
   if (result.entry.context.cell) copy.noteRow(id, result.entry.context.cell)
-  noteEntered(copy, result)
-  noteOwners(copy, entry, result)
+  noteDecisions(copy, entry, result)
   keepValues(copy, [...others, ...below])
   return result
 }
@@ -87,17 +86,12 @@ export function foundAfter(copy: WorkingCopy, entry: Entry): FoundEntry | undefi
   return { reading, index: entry.index, since: copy.steps.length }
 }
 
-/** The rest of the entry's sentence and row is to be compared with the values that replaced words there. */
-function noteEntered(copy: WorkingCopy, { entry, inPlace }: Rewrite): void {
-  const about = inPlace.length > 0 && foundAfter(copy, entry)
-  if (!about) return
-  for (const field of inPlace) copy.answers.push({ about, decisionFor: (now) => valueDecision(now, field) })
-}
-
-function noteOwners(copy: WorkingCopy, before: Entry, { entry }: Rewrite): void {
+function noteDecisions(copy: WorkingCopy, before: Entry, { entry, inPlace }: Rewrite): void {
   const answers = newAnswers(before, entry)
-  const about = answers.length > 0 && foundAfter(copy, entry)
+  const about = inPlace.length + answers.length > 0 && foundAfter(copy, entry)
   if (!about) return
+  // The rest of the entry's sentence and row is to be compared with the values that replaced words there.
+  for (const field of inPlace) copy.answers.push({ about, decisionFor: (now) => valueDecision(now, field) })
   for (const answer of answers)
     copy.answers.push({ about, decisionFor: ({ block }) => ({ ...answer, block }) })
 }

@@ -20,6 +20,7 @@ import {
 import type { Span } from '#shared/reading/reader/text.ts'
 import type { BlockSource, PlanReading } from '#shared/reading/reader/read.ts'
 import { includesTimeCell } from '#shared/reading/reader/values.ts'
+import type { Plan } from '#shared/plan/plan.ts'
 
 export type Entry = {
   kind: EntryKind
@@ -71,6 +72,10 @@ export const entryOfSource = (
   ...(front && { printing: front.fields ?? 'typed', decisions: front.decisions, isWordsOnly }),
   ...((block.kind === 'paragraph' || block.kind === 'heading') && { readAround }),
 })
+
+/** The goals or the items that the plan lists for a block. */
+export const listedIn = (plan: Plan, { block, kind }: { block: BlockId; kind: EntryKind }): Reading[] =>
+  (kind === 'goal' ? plan.goals : plan.monthly).filter((one) => one.block === block)
 
 /** A block's goal or item, by its index among those that the plan lists for the block. */
 export function entryIn(

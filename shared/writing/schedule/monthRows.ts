@@ -138,8 +138,7 @@ function writeInRow(
   const context = { ...entry.context, cell: { ...entry.context.cell, timeCell: null } }
   const { due, ...others } = changes
   if (due !== undefined) writeFields(copy, { ...entry, context }, { due }, options)
-  const now = copy.follow(item)
-  const dated = now && copy.entryOf(now)
+  const dated = copy.entryOf(copy.follow(item))
   if (dated) writeFields(copy, dated, others, options)
 }
 
