@@ -10,11 +10,11 @@ import { idsOf, type Node, ownText, sameValue, textOf } from '#shared/text/merge
 import { patchText, trimCommon } from '#shared/text/merge/applying/patchText.ts'
 import { plainNodes } from '#shared/text/merge/applying/plainPatch.ts'
 import type { StoredChange } from '#shared/text/merge/storedChange.ts'
-import { readTree } from '#shared/text/merge/tree.ts'
+import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { nodeWithText } from '#shared/text/merge/applying/nodeWithText.ts'
 import { type Based, findWording, withBase } from '#shared/text/merge/applying/wording.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
-import { applyToPlan } from './applyToPlan.ts'
+import { applyToPlan, type PlanChange } from './applyToPlan.ts'
 
 type Body = readonly Node[]
 
@@ -117,6 +117,9 @@ export function readChange(
   return based && { ...based, change: changeOf(body, based, suggestion, fromDraft !== undefined) }
 }
 
+export const applyAsSuggestion = (change: StoredChange, tree: Tree, stored: StoredSuggestion): PlanChange =>
+  applyToPlan([change], tree, { isSuggestion: true, hasTodaysMarks: stored.patch === undefined })
+
 function obstacleOf(outcome: 'changed' | 'uncertain', body: Body, forced: Body): SuggestionObstacle {
   const { start, before, after } = trimCommon(body, forced, (node) => idsOf(node)[0] + textOf(node))
   const heading = body.slice(0, start).findLast(({ type }) => type === NODES.heading)
@@ -136,10 +139,7 @@ export function applySuggestion(
   const tree = readTree(doc)
   const read = readChange(doc, tree.body, stored)
   if (read === null) return { outcome: 'missing' }
-  const result = applyToPlan([read.change], tree, {
-    isSuggestion: true,
-    hasTodaysMarks: stored.patch === undefined,
-  })
+  const result = applyAsSuggestion(read.change, tree, stored)
   if (result.outcome === 'unchanged') return { outcome: 'unchanged' }
   const next = 'forced' in result ? result.forced : result.tree
   // New blocks whose section is gone still have a likely place.

@@ -109,8 +109,7 @@ type Application = Versions<Version> & {
   versioner: Versioner
   changes: readonly StoredChange[]
   written: Tree
-  isPhrase: boolean | undefined
-  isSuggestion: boolean | undefined
+  options: Options
   refusal: { outcome: 'missing' | 'changed'; current: string } | undefined
 }
 
@@ -121,10 +120,10 @@ function forced({ versioner, base, ours, theirs, written }: Application): Tree {
 }
 
 function merged(application: Application): MergedRows {
-  const { versioner, base, ours, theirs, written, refusal, isPhrase } = application
+  const { versioner, base, ours, theirs, written, refusal, options } = application
   const merge = mergeOf(versioner, { base, ours, theirs }, [theirs])
   const contests = new Set(merge.all.flatMap(({ contested }) => contested))
-  if (isPhrase && !refusal && [...contests].join() === 'what')
+  if (options.isPhrase && !refusal && [...contests].join() === 'what')
     return merged({ ...application, base: theirs, ours: versioner.read(written) })
   if (!refusal && base.tree.body.length === theirs.tree.body.length)
     return mergeRows(merge, { conflicts: [], tree: written })
@@ -134,15 +133,12 @@ function merged(application: Application): MergedRows {
 }
 
 /** What `result` overrides although the merge found no conflict: a colleague's total budget, time or kind. */
-function overridden(
-  { changes, theirs: today, isSuggestion }: Application,
-  result: Version,
-): string | undefined {
+function overridden({ changes, theirs: today, options }: Application, result: Version): string | undefined {
   const isInsertion = changes.every(({ from }) => from.length === 0)
   return (
     (isInsertion ? displacedBudget(today, result) : undefined) ??
     changes.flatMap((one) => clashingTime(one, today, result) ?? [])[0] ??
-    (isSuggestion ? undoneKind(today, result) : undefined)
+    (options.isSuggestion ? undoneKind(today, result) : undefined)
   )
 }
 
@@ -180,8 +176,9 @@ function applyToWords(
   stored: readonly StoredChange[],
   current: Tree,
   versioner: Versioner,
-  { hasTodaysMarks, isPhrase, isSuggestion, decisions = {} }: Options,
+  options: Options,
 ): PlanChange {
+  const { hasTodaysMarks, decisions = {} } = options
   const today = versioner.read(current)
   const changes = stored.map((change) => inTodaysCell(change, today))
   const words = applyChanges(changes, current.body, current.front)
@@ -196,17 +193,7 @@ function applyToWords(
     ...renamesOf(changes),
     ...decisions,
   })
-  const application = {
-    versioner,
-    changes,
-    base,
-    ours,
-    theirs: today,
-    written,
-    refusal,
-    isPhrase,
-    isSuggestion,
-  }
+  const application = { versioner, changes, base, ours, theirs: today, written, refusal, options }
   if (refusal && !(known && mayOverrule(refusal.outcome, changes)))
     return { ...refusal, forced: forced(application) }
   return applyByRows(application)

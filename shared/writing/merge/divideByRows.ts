@@ -15,6 +15,7 @@ import { patchBetween } from './patchBetween.ts'
 import {
   fieldsOfRow,
   hasSameValue,
+  type RowPairs,
   versionLineOf,
   type VersionedRow,
   rowsIn,
@@ -30,7 +31,7 @@ type Draft = {
   versioner: Versioner
   old: Version
   now: Version
-  followed: ReadonlyMap<VersionedRow, VersionedRow>
+  followed: RowPairs
 }
 
 /** The cells whose words a change alters, adds or removes. */
@@ -71,7 +72,7 @@ function withoutDerived(draft: Draft, changes: StoredChange[]): StoredChange[] {
 }
 
 /** What the rows become by one change alone; undefined if it does not apply. */
-type Alone = (change: StoredChange) => ReadonlyMap<VersionedRow, VersionedRow> | undefined
+type Alone = (change: StoredChange) => RowPairs | undefined
 
 /** Each try reads the whole plan, so the changes of a round share one. They must be of different blocks. */
 function tryInRounds(draft: Draft, rounds: readonly (readonly StoredChange[])[]): Alone {

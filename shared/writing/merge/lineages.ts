@@ -4,7 +4,7 @@ import { matchRows } from '#shared/reading/reader/matchRows.ts'
 import { opposite, SIDES, type Side, type Versions } from '#shared/text/merge/node.ts'
 import { guess, trailOf } from './follow.ts'
 import { isDropped, isEdited, isTouched } from './rowEdits.ts'
-import { fieldsOfRow, hasSameValue, type VersionedRow, rowsIn, wordsOfLine } from './rows.ts'
+import { fieldsOfRow, hasSameValue, type RowPairs, type VersionedRow, rowsIn, wordsOfLine } from './rows.ts'
 import type { Version } from './version.ts'
 
 /** One row in each version that has it. */
@@ -22,7 +22,7 @@ const isSameAddition = (a: VersionedRow, b: VersionedRow): boolean =>
       fieldsOfRow(a).every((field) => hasSameValue(a, b, field))))
 
 /** The rows that a side added. A sum in an unchanged line is not new, even if the reader has only now made it a row. */
-const addedIn = (base: Version, side: Version, known: Map<VersionedRow, VersionedRow>): Set<VersionedRow> => {
+const addedIn = (base: Version, side: Version, known: RowPairs): Set<VersionedRow> => {
   const old = new Set(known.values())
   return new Set(
     rowsIn(side).filter(
@@ -31,7 +31,7 @@ const addedIn = (base: Version, side: Version, known: Map<VersionedRow, Versione
   )
 }
 
-const deletes = (side: Version, followed: Map<VersionedRow, VersionedRow>, row: VersionedRow): boolean =>
+const deletes = (side: Version, followed: RowPairs, row: VersionedRow): boolean =>
   !followed.has(row) && wordsOfLine({ ...row, version: side }) !== wordsOfLine(row)
 
 /**
@@ -39,7 +39,7 @@ const deletes = (side: Version, followed: Map<VersionedRow, VersionedRow>, row: 
  * to a question: replaced if the other side edited it, and renamed if the other side deleted it.
  */
 function followBoth({ base, ours, theirs }: Versions<Version>): {
-  pairs: Record<Side, Map<VersionedRow, VersionedRow>>
+  pairs: Record<Side, RowPairs>
   doubts: Set<VersionedRow>
 } {
   const trails = { ours: trailOf(base, ours), theirs: trailOf(base, theirs) }

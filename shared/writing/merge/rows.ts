@@ -32,6 +32,9 @@ import type { Version } from './version.ts'
 /** A row of one version. A sum has the kind `cost`, and the `index` -1 unless it counts, since no operation can name it then. */
 export type VersionedRow = RowRef & { cells: Cells; version: Version; entry?: Reading; sum?: PlacedSum }
 
+/** What each row of one version is in another. */
+export type RowPairs = ReadonlyMap<VersionedRow, VersionedRow>
+
 export const fieldsOfRow = ({ kind }: VersionedRow): readonly FieldName[] =>
   kind === 'cost' ? ['budget'] : FIELDS_OF[kind]
 

@@ -17,9 +17,6 @@ import { type Merge, rowsOfLineage, type WantedRow } from './wanted.ts'
 /** What a version says of the merged text's sums. Null is a decision that was withdrawn. */
 type Roles = Map<PlacedSum, SumRole | null>
 
-/** The value of the side that changed it, and theirs if both did. */
-const changed = <T>({ base, ours, theirs }: Versions<T>): T => (theirs === base ? ours : theirs)
-
 export const drops = (row: VersionedRow | undefined): boolean => !!row?.entry && isDropped(row)
 
 const rowOf = (wanted: WantedRow, version: Version): VersionedRow | undefined =>
@@ -142,7 +139,7 @@ export function mergeRoles(merge: Merge, merged: Version): MergeLog & { decision
   )
   for (const sum of new Set(Object.values(roles).flatMap((decided) => [...decided.keys()]))) {
     const { base = null, ours = base, theirs = base } = mapVersions(roles, (decided) => decided.get(sum))
-    const role = changed({ base, ours, theirs })
+    const role = theirs === base ? ours : theirs
     if ([base, ours, theirs, decidedRole(sum.sum, merged.decisions)].some(Boolean))
       setDecision(decisions, sumDecision(sum.sum, role))
     if (ours !== null && ours !== base && ours !== role && !asked.includes(sum))

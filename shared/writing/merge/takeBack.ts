@@ -4,8 +4,7 @@ import { applyChanges } from '#shared/text/merge/applying/change.ts'
 import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
-import { readChange, type StoredSuggestion } from './accept.ts'
-import { applyToPlan } from './applyToPlan.ts'
+import { applyAsSuggestion, readChange, type StoredSuggestion } from './accept.ts'
 
 /** The opposite change. `after` is where the blocks stood before, so moved and deleted ones return there. */
 const reversed = ({
@@ -28,17 +27,12 @@ const reversed = ({
   to: from,
 })
 
-const optionsFor = ({ patch }: StoredSuggestion) => ({
-  isSuggestion: true,
-  hasTodaysMarks: patch === undefined,
-})
-
 /** Whether the text is without the suggestion now. It writes nothing, and is false, if that would undo a later edit. */
 export function takeBackSuggestion(doc: Y.Doc, stored: StoredSuggestion): boolean {
   const tree = readTree(doc)
   const read = readChange(doc, tree.body, stored)
   if (read === null) return false
-  const result = applyToPlan([reversed(read.change)], tree, optionsFor(stored))
+  const result = applyAsSuggestion(reversed(read.change), tree, stored)
   if (result.outcome !== 'applied' || !read.isCertain) return result.outcome === 'unchanged'
   writeTree(doc, result.tree)
   return true
@@ -61,5 +55,5 @@ export function wordingIn(
   if (behind === 'unchanged') return 'before'
   // A split cannot always be made twice, but it can be undone.
   if (behind === 'applied' && ahead !== 'applied') return 'suggested'
-  return applyToPlan([forth], tree, optionsFor(stored)).outcome === 'unchanged' ? 'suggested' : 'other'
+  return applyAsSuggestion(forth, tree, stored).outcome === 'unchanged' ? 'suggested' : 'other'
 }

@@ -6,7 +6,7 @@ import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { StoredChange, TaskTime } from '#shared/text/merge/storedChange.ts'
 import { isVouchedFor } from '#shared/plan/decisions/parts.ts'
 import { matchingRowsIn } from './follow.ts'
-import { rowsByTitle, type VersionedRow, rowsIn } from './rows.ts'
+import { type RowPairs, rowsByTitle, type VersionedRow, rowsIn } from './rows.ts'
 import { blocksByIdIn, type Version } from './version.ts'
 
 type Tasks = NonNullable<StoredChange['tasks']>
@@ -36,8 +36,7 @@ const tasksOf = (version: Version, cell: string): VersionedRow[] => [
 
 /** For each row of the later text, the row that it was and that row's place among the pairs. */
 const originsOf = memoizeWeak(
-  (pairs: ReadonlyMap<VersionedRow, VersionedRow>) =>
-    new Map(Array.from(pairs, ([old, row], place) => [row, { old, place }])),
+  (pairs: RowPairs) => new Map(Array.from(pairs, ([old, row], place) => [row, { old, place }])),
 )
 
 /**
@@ -48,7 +47,7 @@ export function withTimes(
   change: StoredChange,
   base: Version,
   wanted: Version,
-  followed: () => ReadonlyMap<VersionedRow, VersionedRow>,
+  followed: () => RowPairs,
 ): StoredChange {
   const { cell, tasks = { repeated: [], renamed: [] } } = change
   if (cell === null) return change

@@ -18,7 +18,7 @@ import { WorkingCopy } from '../change/workingCopy.ts'
 import { writeInMerge } from '../write.ts'
 import { isNotedAsDeleted, isRenamedTo, notedTitle } from './follow.ts'
 import { blockIdsOf, isTable } from './revert.ts'
-import { versionLineOf, type VersionedRow, rowsIn, rowsOfBlock } from './rows.ts'
+import { type RowPairs, versionLineOf, type VersionedRow, rowsIn, rowsOfBlock } from './rows.ts'
 import { blocksByIdIn, type Version, type Versioner } from './version.ts'
 
 type Stored = Pick<StoredChange, 'cell' | 'from'>
@@ -103,11 +103,7 @@ export function inTodaysCell(change: StoredChange, today: Version): StoredChange
  * Stores in a change which titles in its cells it renames, and which other cells repeat. If May and June both had
  * "Meeting", June's must not later be taken for May's. `followed` maps the rows of `base` to those after the change.
  */
-export function withTasks(
-  change: StoredChange,
-  base: Version,
-  followed?: ReadonlyMap<VersionedRow, VersionedRow>,
-): StoredChange {
+export function withTasks(change: StoredChange, base: Version, followed?: RowPairs): StoredChange {
   const own = ownTasks(change, base)
   const row = change.cell === null ? undefined : rowOf(change.cell, base)
   if (own.length === 0 && row === undefined) return change
@@ -127,7 +123,7 @@ export function withRenames(
   change: StoredChange,
   base: Version,
   wanted: Version,
-  followed: ReadonlyMap<VersionedRow, VersionedRow>,
+  followed: RowPairs,
 ): StoredChange {
   if (storedCells(change).length > 0 || change.to.length === 0) return change
   const blocks = new Set(change.from.flatMap(blockIdsOf))

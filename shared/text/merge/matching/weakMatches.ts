@@ -13,6 +13,8 @@ import {
 import { hasUnmatched, overtypedTokens, SHORT_BLOCK, survivorsOf } from './transfers.ts'
 import { isValue } from './values.ts'
 
+type WeakMatch = (base: readonly TokenLine[], side: readonly TokenLine[], other: readonly TokenLine[]) => void
+
 const isPunctuation = (token: Token): boolean => isBoundary(token) && !isBreak(token)
 
 const isEdited = (line: TokenLine): boolean =>
@@ -28,11 +30,7 @@ function editsOf(side: readonly TokenLine[]): (line: TokenLine) => boolean {
  * A new block exactly in place of a deleted one may be its rewrite. If the other side edited the deleted one, the
  * two are matched as doubtful, so that the conflict is between them and the text does not have both.
  */
-export function matchRewrites(
-  base: readonly TokenLine[],
-  side: readonly TokenLine[],
-  other: readonly TokenLine[],
-): void {
+export const matchRewrites: WeakMatch = (base, side, other) => {
   const survivors = survivorsOf(side)
   const isEditedByOther = editsOf(other)
   const places = [-1, ...side.map((line) => baseLineOf(line)?.index ?? NaN), base.length]
@@ -84,11 +82,7 @@ function linkDoubtful(word: readonly Token[], copy: readonly Token[]): void {
  * A word moved to another block is too short for a match, and looks deleted and retyped. If the other side removed
  * just that word, the copy would bring it back, so it is matched as doubtful.
  */
-export function matchMovedWords(
-  base: readonly TokenLine[],
-  side: readonly TokenLine[],
-  other: readonly TokenLine[],
-): void {
+export const matchMovedWords: WeakMatch = (base, side, other) => {
   const survivors = survivorsOf([...side, ...other])
   const removed = new Map(
     phrasesOf(base, (token) => !survivors.has(token))
@@ -113,11 +107,7 @@ export function matchMovedWords(
  * Deleting a block that the other side edited is a conflict. If all that is left of the block is its first or last
  * word, the conflict must cover that word too, or restoring the block would repeat it.
  */
-export function matchEdgeWords(
-  base: readonly TokenLine[],
-  side: readonly TokenLine[],
-  other: readonly TokenLine[],
-): void {
+export const matchEdgeWords: WeakMatch = (base, side, other) => {
   const survivors = survivorsOf(side)
   const typed = new Map(phrasesOf(side, (token) => token.base === null).map((word) => [keyOf(word), word]))
   const isEditedByOther = editsOf(other)
@@ -137,11 +127,7 @@ export function matchEdgeWords(
  * New text at the end of the line above a deleted block may be that block, joined and wholly retyped: if the block
  * is short, or if the deletion began in that line.
  */
-export function matchRetyped(
-  base: readonly TokenLine[],
-  side: readonly TokenLine[],
-  other: readonly TokenLine[],
-): void {
+export const matchRetyped: WeakMatch = (base, side, other) => {
   const survivors = survivorsOf(side)
   const isEditedByOther = editsOf(other)
   for (const line of side.filter(hasUnmatched)) {

@@ -26,6 +26,9 @@ import { clusterConflict, keepTheirs, mergeCluster } from './text.ts'
 import type { TokenLine } from '../tokens.ts'
 import { findMisaligned } from './wordCounts.ts'
 
+/** The merged blocks, by key and in their order. */
+type Result = ReadonlyMap<string, Node>
+
 const mergeChildren: MergeChildren = (nodes, report) =>
   nodes.base.type === NODES.table
     ? mergeTable(nodes, mergeBlocks, report)
@@ -50,11 +53,7 @@ function mergeCopies(ours: TokenLine, theirs: TokenLine, report: MergeLog): Merg
 }
 
 /** Records where our version of a conflict belongs: behind `preceding`, of which `result` has the survivors. */
-function locate(
-  conflict: Conflict,
-  preceding: readonly TokenLine[],
-  result: ReadonlyMap<string, Node>,
-): void {
+function locate(conflict: Conflict, preceding: readonly TokenLine[], result: Result): void {
   if (conflict.patch.cell !== null) return
   const anchors: Node[] = []
   let nearest: Node | undefined
@@ -71,21 +70,13 @@ function locate(
     conflict.patch.move = idsOf(to)
 }
 
-function placeInOurs(
-  run: [number, number],
-  ours: readonly TokenLine[],
-  result: ReadonlyMap<string, Node>,
-): ChangePlace {
+function placeInOurs(run: [number, number], ours: readonly TokenLine[], result: Result): ChangePlace {
   const settled = new Set(nodesOf(ours.filter(({ key }) => result.has(key))))
   return describePlace(nodesOf(ours), run, (node) => settled.has(node))
 }
 
 /** The runs of our blocks that the result lacks, and that stand apart from the conflict's other blocks. */
-function strayRuns(
-  patch: StoredChange,
-  ours: readonly TokenLine[],
-  result: ReadonlyMap<string, Node>,
-): [number, number][] {
+function strayRuns(patch: StoredChange, ours: readonly TokenLine[], result: Result): [number, number][] {
   const [wanted, present] = [firstIds(patch.to), firstIds(patch.from)]
   const indexes = ours.flatMap(({ node, index }) => (hasId(node, wanted) ? index : []))
   const runs = splitRuns(indexes, (next, last) => next === last + 1).map((run): [number, number] => [
@@ -97,11 +88,7 @@ function strayRuns(
 }
 
 /** What else finds a conflict's blocks again after later edits, or the place of ours if theirs were deleted. */
-function addNeighbours(
-  patch: StoredChange,
-  ours: readonly TokenLine[],
-  result: ReadonlyMap<string, Node>,
-): void {
+function addNeighbours(patch: StoredChange, ours: readonly TokenLine[], result: Result): void {
   const isAbsent = patch.from.length === 0
   const [body, ids] = isAbsent
     ? [nodesOf(ours), firstIds(patch.to)]
@@ -121,11 +108,7 @@ function addNeighbours(
   if (above?.runs[0] && hasId(above, patch.after.slice(0, 1))) patch.preceding = ownText(above)
 }
 
-function positionConflict(
-  keys: readonly string[],
-  lines: Versions<TokenLine[]>,
-  result: ReadonlyMap<string, Node>,
-): Conflict {
+function positionConflict(keys: readonly string[], lines: Versions<TokenLine[]>, result: Result): Conflict {
   const preceding = mapVersions(lines, (list) =>
     list.slice(
       0,
