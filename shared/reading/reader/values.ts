@@ -14,7 +14,7 @@ export {
   withoutPadding,
 } from './phrases/columnNames.ts'
 export type { Conventions } from './phrases/conventions.ts'
-export { datesIn, monthPhrases, releasedDatesIn } from './phrases/dates.ts'
+export { datesIn, monthPhrases, rawDatesIn } from './phrases/dates.ts'
 export { deadlineOf } from './phrases/deadlines.ts'
 export { isDetailLine } from './phrases/details.ts'
 export { nameFinder } from './phrases/knownNames.ts'

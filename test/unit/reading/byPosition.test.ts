@@ -1,7 +1,7 @@
 /** Values that only their place in a sentence, a list or a table identifies. */
 import { describe, expect, test } from 'vitest'
 import { statedPeopleIn } from '#shared/reading/reader/phrases/people.ts'
-import { releasedDatesIn } from '#shared/reading/reader/phrases/dates.ts'
+import { rawDatesIn } from '#shared/reading/reader/phrases/dates.ts'
 import { printedRows } from '#shared/reading/table/printedRows.ts'
 import { taskTableOf } from '#shared/reading/table/table.ts'
 import { rowsIn, textOf } from '../../harness/operations.ts'
@@ -78,7 +78,7 @@ describe('times', () => {
   ])('in %s', (line, row) => expect(rowsOf(`2027年工作计划\n一、措施\n${line}`)).toEqual([row]))
 
   test('the rows of adopted plans keep their days', () =>
-    expect(releasedDatesIn('1、2月6日')).toMatchObject([{ time: '1、2月6日' }]))
+    expect(rawDatesIn('1、2月6日')).toMatchObject([{ time: '1、2月6日' }]))
 
   test.each([
     [

@@ -86,7 +86,7 @@ const LEADING_DAY = pattern`
 
 /** Where a text has dates that name a month, in order. Quoted names are ignored. */
 export function datesIn(text: string, order: DateOrder | null = null): DateWords[] {
-  const dates = releasedDatesIn(text, order).map((date) => withoutListNumber(text, date))
+  const dates = rawDatesIn(text, order).map((date) => withoutListNumber(text, date))
   const [, marker = '', day] = LEADING_DAY.exec(text) ?? []
   if (day === undefined) return dates
   const end = marker.length + day.length
@@ -94,7 +94,7 @@ export function datesIn(text: string, order: DateOrder | null = null): DateWords
 }
 
 /** The dates as first found, before `datesIn` corrects them. shared/upgrade depends on this result. */
-export function releasedDatesIn(text: string, order: DateOrder | null = null): DateWords[] {
+export function rawDatesIn(text: string, order: DateOrder | null = null): DateWords[] {
   const dates = datesInBrackets(text)
   if (!text.includes('月'))
     return dates.length > 0 || !/[A-Za-z]/u.test(text) ? dates : englishDates(text, order)

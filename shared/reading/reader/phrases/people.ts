@@ -137,14 +137,14 @@ function peopleAt(text: string, { leads, helpers }: PeopleSpans, split: (names: 
 }
 
 /** The rows of adopted plans depend on names being split like this. */
-const releasedNames = (names: string): string[] =>
+const splitAtJoiners = (names: string): string[] =>
   names
     .split(/[、和及]|与(?!工)/u)
     .map((name) => name.trim())
     .filter((name) => name !== '')
 
 /** The people who lead or help, as the rows of adopted plans have them. */
-export const statedPeopleIn = (text: string): People => peopleAt(text, markedSpans(text), releasedNames)
+export const statedPeopleIn = (text: string): People => peopleAt(text, markedSpans(text), splitAtJoiners)
 
 export const ROLES = words`
   [Cc]hair(?:man|woman|person)? [Ss]ecretary [Tt]reasurer [Pp]resident [Oo]fficer [Cc]o-?ordinator [Oo]rgani[sz]er

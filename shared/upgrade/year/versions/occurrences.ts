@@ -6,7 +6,7 @@ import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { carryKeys } from '#shared/plugins/year/progress/baseline/carryKeys.ts'
 import type { BaselineLine } from '#shared/plugins/year/progress/baseline/lines.ts'
 import { keyed } from '#shared/plugins/year/progress/baseline/occurrences.ts'
-import { normalizeTime, releasedDatesIn } from '#shared/reading/reader/values.ts'
+import { normalizeTime, rawDatesIn } from '#shared/reading/reader/values.ts'
 import type { Occurrence } from '#shared/record/progress/baseline.ts'
 import { WHOLE_NAMES } from '../../readings.ts'
 
@@ -20,7 +20,7 @@ const NUMERIC_DAYS =
 function releasedDays(cell: string): string | null {
   const time = normalizeTime(cell)
   if (AMBIGUOUS.test(time)) return null
-  const stated = releasedDatesIn(time).find((phrase) => phrase.time !== null)?.time ?? null
+  const stated = rawDatesIn(time).find((phrase) => phrase.time !== null)?.time ?? null
   const [, month, day, endMonth = month, endDay] = (stated === null && NUMERIC_DAYS.exec(time)) || []
   if (month === undefined) return stated
   return `${month}月${day}日${endDay === undefined ? '' : `—${endMonth}月${endDay}日`}`
