@@ -19,7 +19,7 @@ import {
   unshownBy,
 } from './missedEdits.ts'
 import {
-  DIGIT,
+  ANY_DIGIT,
   leadingFigure,
   type Piece,
   piecesFrom,
@@ -106,7 +106,7 @@ class ClashFinder {
     const rivals = between.filter(this.survives)
     if (rivals.length > 0 && (!this.isLive || hasId(this.own, origin))) return true
     // Both began an empty block, each with a text node.
-    if (rivals.some(({ item: rival }) => DIGIT.test(String(typeOf(rival))))) return true
+    if (rivals.some(({ item: rival }) => ANY_DIGIT.test(String(typeOf(rival))))) return true
     const before = [...between.toReversed(), ...leadingFigure(piecesFrom(left, -1, (origin?.clock ?? 0) + 1))]
     const after = [...between, ...leadingFigure(piecesFrom(right, 1, (rightOrigin?.clock ?? 0) - 1))]
     return restOfFigure(textOfItem(item), before, after).some(

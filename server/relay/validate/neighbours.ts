@@ -6,7 +6,7 @@ import { type ClockRange, textOfStruct } from '#shared/text/yjsInternals.ts'
 /** One character, or with an empty `char` a mark, a node or a deleted run. */
 export type Piece = ClockRange & { item: Y.Item; char: string }
 
-export const DIGIT = new RegExp(`[\\p{Nd}${NUMERALS}]`, 'u')
+export const ANY_DIGIT = new RegExp(`[\\p{Nd}${NUMERALS}]`, 'u')
 const SEPARATOR = /[.,:/年月-]/u
 
 export const textOfItem = (item: Y.Item): string => (item.deleted ? '' : textOfStruct(item))
@@ -38,11 +38,11 @@ export function takeWhile(pieces: Iterable<Piece>, isTaken: (piece: Piece) => bo
 
 /** The digits, separators and deleted runs with which these pieces begin. */
 export const leadingFigure = (pieces: Iterable<Piece>): Piece[] =>
-  takeWhile(pieces, ({ char }) => char === '' || DIGIT.test(char) || SEPARATOR.test(char))
+  takeWhile(pieces, ({ char }) => char === '' || ANY_DIGIT.test(char) || SEPARATOR.test(char))
 
 /** The digits and deleted runs that are one figure or date with an edit's text. Both lists lead away from the edit. */
 export const restOfFigure = (text: string, before: Iterable<Piece>, after: Iterable<Piece>): Piece[] =>
   [
-    ...(DIGIT.test(text.charAt(0)) ? leadingFigure(before) : []),
-    ...(DIGIT.test(text.slice(-1)) ? leadingFigure(after) : []),
-  ].filter(({ char, item }) => item.deleted || DIGIT.test(char))
+    ...(ANY_DIGIT.test(text.charAt(0)) ? leadingFigure(before) : []),
+    ...(ANY_DIGIT.test(text.slice(-1)) ? leadingFigure(after) : []),
+  ].filter(({ char, item }) => item.deleted || ANY_DIGIT.test(char))
