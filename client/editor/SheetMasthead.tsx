@@ -1,11 +1,12 @@
 import type { Editor } from '@tiptap/core'
-import { type CSSProperties, useCallback, useRef, useState, useSyncExternalStore } from 'react'
+import { type CSSProperties, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type * as Y from 'yjs'
 import { type Masthead, MASTHEAD_FIELDS, MAX_LETTERHEAD_LENGTH } from '#shared/plan/blocks/masthead.ts'
 import { FRONT } from '#shared/text/roots.ts'
 import { useMessages } from '../i18n/messages.ts'
 import { isImeKey } from '../lib/ime.ts'
+import { useFront } from '../lib/useFront.ts'
 import { useListener } from '../lib/useListener.ts'
 import { EDIT_MASTHEAD, setMasthead } from './commands/masthead.ts'
 import { useEditorEvent } from './commands/useEditorEvent.ts'
@@ -13,15 +14,7 @@ import { layoutWords } from './messages/layout.ts'
 
 /** A stored field as it was typed; '' if there is none. */
 function useMastheadField(doc: Y.Doc, field: keyof Masthead): string {
-  const front = doc.getMap(FRONT)
-  const subscribe = useCallback(
-    (listener: () => void) => {
-      front.observe(listener)
-      return () => front.unobserve(listener)
-    },
-    [front],
-  )
-  const value = useSyncExternalStore(subscribe, () => front.get(field))
+  const value = useFront(doc, () => doc.getMap(FRONT).get(field))
   return typeof value === 'string' ? value : ''
 }
 

@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import { useCallback, useRef, useState, useSyncExternalStore } from 'react'
+import { useRef, useState } from 'react'
 import type { FieldPlacement } from '#shared/plan/blocks/block.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { setFieldPlacement } from '../../editor/commands/fieldPlacement.ts'
@@ -8,6 +8,7 @@ import { usePlanSelector } from '../../editor/readings/planStore.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { asOneUndo } from '../../editor/yjs/undo.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { useFront } from '../../lib/useFront.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
@@ -109,14 +110,7 @@ export function PlacementLine({ editor, onChanged, ...props }: EditorProps) {
 /** The line on the tab of files. `reading` lags behind the text, so the setting itself is followed. */
 export function FilePlacementLine({ reading, ...props }: Props & { reading: DocReading }) {
   const { doc, front } = props.session
-  const subscribe = useCallback(
-    (notify: () => void) => {
-      front.observe(notify)
-      return () => front.unobserve(notify)
-    },
-    [front],
-  )
-  const state = useSyncExternalStore(subscribe, () => stateOf({ ...reading, front: frontOf(doc) }))
+  const state = useFront(doc, () => stateOf({ ...reading, front: frontOf(doc) }))
   return (
     <Line {...props} place="files" state={state} onChoose={(placement) => front.set('fields', placement)} />
   )
