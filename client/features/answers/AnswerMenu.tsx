@@ -1,3 +1,4 @@
+import type { Editor } from '@tiptap/core'
 import { type ReactNode, useMemo } from 'react'
 import { useMessages } from '../../i18n/messages.ts'
 import { Menu, MenuItem } from '../../ui/Menu.tsx'
@@ -9,6 +10,12 @@ export type MenuPlacement = {
   /** What takes the focus afterwards; false leaves it alone. The default is `anchor`. */
   finalFocus?: (() => HTMLElement | false) | undefined
   onClose: () => void
+}
+
+export type AnswerProps = MenuPlacement & {
+  editor: Editor
+  /** Called before `onClose`, once an answer is written. */
+  onAnswered?: (() => void) | undefined
 }
 
 type Props = MenuPlacement & {

@@ -1,11 +1,10 @@
-import type { Editor } from '@tiptap/core'
 import { type ReactNode, useState } from 'react'
 import type { Sum } from '#shared/plan/plan.ts'
 import { sectionSums } from '#shared/writing/costs/sectionSums.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { MenuItem, MenuSeparator } from '../../ui/Menu.tsx'
-import { AnswerMenu, type MenuPlacement } from './AnswerMenu.tsx'
+import { AnswerMenu, type AnswerProps } from './AnswerMenu.tsx'
 import { giveAnswer, type Unanswered } from './giveAnswer.ts'
 import { LineItems, SumItems } from './LineItems.tsx'
 import {
@@ -22,17 +21,14 @@ import { SectionSumsDialog } from './SectionSumsDialog.tsx'
 import { SumMenu } from './SumMenu.tsx'
 import { figureIn, showSum } from './sums.ts'
 
-type Props = MenuPlacement & {
-  editor: Editor
+type Props = AnswerProps & {
   /** The text in which she chose the `subject`. */
   typed: TypedPlanState
   subject: AnswerSubject
-  /** Called before `onClose`, once an answer is written. */
-  onAnswered: () => void
 }
 
 /** Says what some words of the text are, as one undo step. It is open while it is mounted. */
-export function LineMenu({ editor, typed, subject, onAnswered, ...placement }: Props): ReactNode {
+export function LineMenu({ typed, subject, ...props }: Props): ReactNode {
   const words = useMessages(answerWords)
   const [step, setStep] = useState<'menu' | 'section' | Sum>('menu')
   const [unanswered, setUnanswered] = useState<Unanswered | null>(null)
@@ -40,19 +36,15 @@ export function LineMenu({ editor, typed, subject, onAnswered, ...placement }: P
   const section = line && subject.scope === 'line' ? sectionSubject(typed, line.name.block) : null
   const heading = line && section ? sectionSums(typed, line.name.block)?.heading : undefined
 
-  const finish = (): void => {
-    onAnswered()
-    placement.onClose()
-  }
-  if (typeof step === 'object') return <SumMenu {...placement} {...{ editor, onAnswered }} sum={step} />
-  if (step === 'section' && heading)
-    return <SectionSumsDialog {...placement} {...{ editor, typed, heading }} onAnswered={finish} />
+  if (typeof step === 'object') return <SumMenu {...props} sum={step} />
+  if (step === 'section' && heading) return <SectionSumsDialog {...props} {...{ typed, heading }} />
 
   const answer = (own: AnswerSubject, as: LineAnswer): void => {
     const blocks = own.lines.map(({ name }) => name.block)
-    const refusal = giveAnswer(editor, typed, blocks, lineOperations(typed, own, as))
-    if (refusal === null) finish()
-    else setUnanswered(refusal)
+    const refusal = giveAnswer(props.editor, typed, blocks, lineOperations(typed, own, as))
+    if (refusal !== null) return setUnanswered(refusal)
+    props.onAnswered?.()
+    props.onClose()
   }
   const items = (own: AnswerSubject): ReactNode => (
     <LineItems
@@ -66,7 +58,7 @@ export function LineMenu({ editor, typed, subject, onAnswered, ...placement }: P
   const figure = line && sums.length === 0 && subject.scope === 'words' ? figureIn(typed, line.name) : null
   return (
     <AnswerMenu
-      {...placement}
+      {...props}
       label={words.lineMenu}
       unanswered={typed.isWordsOnly ? 'notSuggestible' : unanswered}
     >

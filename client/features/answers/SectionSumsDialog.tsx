@@ -1,4 +1,3 @@
-import type { Editor } from '@tiptap/core'
 import { type ReactNode, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
@@ -12,18 +11,13 @@ import { Dialog } from '../../ui/Dialog.tsx'
 import { Checkbox } from '../../ui/Field.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { sumText } from '../fieldEditor/readingText.ts'
-import type { MenuPlacement } from './AnswerMenu.tsx'
+import type { AnswerProps } from './AnswerMenu.tsx'
 import { giveAnswer, blocksOfLine, textOfBlockId, type Unanswered } from './giveAnswer.ts'
 import { answerWords } from './messages.ts'
-import { findSum } from './sums.ts'
+import { findSum, sumKey } from './sums.ts'
 import './answers.css'
 
-type Props = MenuPlacement & {
-  editor: Editor
-  typed: TypedPlanState
-  heading: BlockId
-  onAnswered: () => void
-}
+type Props = AnswerProps & { typed: TypedPlanState; heading: BlockId }
 
 /** The characters that are shown on each side of a sum. */
 const CONTEXT = 40
@@ -46,7 +40,6 @@ function SumWords({ typed, sum }: { typed: TypedPlanState; sum: Sum }): ReactNod
   )
 }
 
-const keyOf = ({ block, start, quote }: Sum): string => `${block} ${start} ${quote}`
 const sumsIn = (typed: TypedPlanState, heading: BlockId): SectionSums['sums'] =>
   sectionSums(typed, heading)?.sums ?? []
 
@@ -61,7 +54,7 @@ export function SectionSumsDialog({ editor, heading, onAnswered, ...props }: Pro
   const sums = sumsIn(typed, heading).map(({ sum, isTicked }) => {
     const shown = findSum(typed, sum)
     const needsTotal = shown?.form !== 'whole' && shown?.state !== 'cost'
-    return { sum, needsTotal, isTicked: !needsTotal && (ticks.get(keyOf(sum)) ?? isTicked) }
+    return { sum, needsTotal, isTicked: !needsTotal && (ticks.get(sumKey(sum)) ?? isTicked) }
   })
   const counted = sums.flatMap(({ sum, isTicked }) => (isTicked ? sum : []))
   const amounts = counted.map(({ amount }) => amount)
@@ -72,11 +65,16 @@ export function SectionSumsDialog({ editor, heading, onAnswered, ...props }: Pro
     const now = typedPlanOf(editor.state) ?? typed
     const blocks = sums.map(({ sum }) => sum.block)
     // A sum that she has not seen would be left out with the unticked ones.
-    const isSeen = sumsIn(now, heading).every(({ sum }) => sums.some((one) => keyOf(one.sum) === keyOf(sum)))
+    const isSeen = sumsIn(now, heading).every(({ sum }) =>
+      sums.some((one) => sumKey(one.sum) === sumKey(sum)),
+    )
     const refusal = isSeen
       ? giveAnswer(editor, typed, blocks, [{ type: 'sectionSums', heading, counted }])
       : 'edited'
-    if (refusal === null) return onAnswered()
+    if (refusal === null) {
+      onAnswered?.()
+      return onClose()
+    }
     setUnanswered(refusal)
     setTyped(now)
   }
@@ -95,7 +93,7 @@ export function SectionSumsDialog({ editor, heading, onAnswered, ...props }: Pro
     >
       {sums.map(({ sum, isTicked, needsTotal }) => (
         <Checkbox
-          key={keyOf(sum)}
+          key={sumKey(sum)}
           checked={isTicked}
           disabled={needsTotal}
           label={
@@ -104,7 +102,7 @@ export function SectionSumsDialog({ editor, heading, onAnswered, ...props }: Pro
               {needsTotal && <small className="soft">{words.needsTotal}</small>}
             </span>
           }
-          onChange={(isOn) => setTicks(new Map(ticks).set(keyOf(sum), isOn))}
+          onChange={(isOn) => setTicks(new Map(ticks).set(sumKey(sum), isOn))}
         />
       ))}
       <p className="strong" role="status">

@@ -1,4 +1,3 @@
-import type { Editor } from '@tiptap/core'
 import { type ReactNode, useState } from 'react'
 import type { Sum } from '#shared/plan/plan.ts'
 import { sectionSums } from '#shared/writing/costs/sectionSums.ts'
@@ -6,55 +5,45 @@ import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { MenuItem, MenuRadioGroup, MenuSeparator } from '../../ui/Menu.tsx'
 import { sumText } from '../fieldEditor/readingText.ts'
-import { AnswerMenu, type MenuPlacement } from './AnswerMenu.tsx'
+import { AnswerMenu, type AnswerProps } from './AnswerMenu.tsx'
 import { giveAnswer, type Unanswered } from './giveAnswer.ts'
 import { answerWords } from './messages.ts'
 import { SectionSumsDialog } from './SectionSumsDialog.tsx'
 import { sumAnswersFor, findSum, type SumAnswer, sumOperation } from './sums.ts'
 import { TypedSumForm } from './TypedSumForm.tsx'
 
-type Props = MenuPlacement & {
-  editor: Editor
+type Props = AnswerProps & {
   /** A sum of the typed plan, or a figure that the reader took for none. */
   sum: Sum
-  /** Called before `onClose`, once an answer is written. */
-  onAnswered?: () => void
 }
 
 /** Says what a sum is, as one undo step. It is open while it is mounted, and includes the forms that it leads to. */
-export function SumMenu({ editor, sum, onAnswered, ...placement }: Props): ReactNode {
+export function SumMenu({ sum, ...props }: Props): ReactNode {
+  const { editor, onAnswered, onClose } = props
   const words = useMessages(answerWords)
   const [typed] = useState(() => typedPlanOf(editor.state))
   const [shown] = useState(() => typed && findSum(typed, sum))
   const [step, setStep] = useState<'menu' | 'total' | 'section'>('menu')
   const [unanswered, setUnanswered] = useState<Unanswered | null>(null)
   const label = words.sumMenu(sum.quote)
-  if (!typed || !shown) return <AnswerMenu {...placement} label={label} unanswered="edited" />
+  if (!typed || !shown) return <AnswerMenu {...props} label={label} unanswered="edited" />
 
-  const finish = (): void => {
-    onAnswered?.()
-    placement.onClose()
-  }
   const answer = (as: SumAnswer, total?: string): void => {
     const refusal = giveAnswer(editor, typed, [sum.block], [sumOperation(shown, as, total)])
-    if (refusal === null) return finish()
+    if (refusal === null) {
+      onAnswered?.()
+      return onClose()
+    }
     setUnanswered(refusal)
     setStep('menu')
   }
   if (step === 'total')
     return (
-      <TypedSumForm {...placement} typed={typed} sum={shown.sum} onCount={(total) => answer('cost', total)} />
+      <TypedSumForm {...props} typed={typed} sum={shown.sum} onCount={(total) => answer('cost', total)} />
     )
   const section = sectionSums(typed, sum.block)
   if (step === 'section' && section)
-    return (
-      <SectionSumsDialog
-        {...placement}
-        {...{ editor, typed }}
-        heading={section.heading}
-        onAnswered={finish}
-      />
-    )
+    return <SectionSumsDialog {...props} typed={typed} heading={section.heading} />
 
   const { per: _per, ...once } = shown.sum.amount
   const labelOf = (as: SumAnswer): string =>
@@ -62,7 +51,7 @@ export function SumMenu({ editor, sum, onAnswered, ...placement }: Props): React
       ? words.countOnce(sumText(once))
       : words.sums[as]
   return (
-    <AnswerMenu {...placement} label={label} unanswered={typed.isWordsOnly ? 'notSuggestible' : unanswered}>
+    <AnswerMenu {...props} label={label} unanswered={typed.isWordsOnly ? 'notSuggestible' : unanswered}>
       <p className="menu-label" aria-hidden>
         {label}
       </p>

@@ -3,7 +3,7 @@ import type { Sum } from '#shared/plan/plan.ts'
 import { mayBeForeign } from '#shared/reading/reader/sums.ts'
 import { parseMoney } from '#shared/reading/reader/values.ts'
 import { budgetsIn, type PlacedSum, sumsOfBlock } from '#shared/writing/costs/sums.ts'
-import type { DecideSum, Operation, BlockSpan, SumRef } from '#shared/writing/operations.ts'
+import type { DecideSum, Operation, BlockSpan } from '#shared/writing/operations.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { textOfBlockId } from './giveAnswer.ts'
 
@@ -39,16 +39,14 @@ export function showSum(typed: TypedPlanState, placed: PlacedSum): ShownSum {
   return { sum, state, form: formOf(typed, placed), isFigure: false }
 }
 
-const sumAt = (typed: TypedPlanState, { block, start }: SumRef): PlacedSum | undefined =>
-  sumsOfBlock(typed, block).find(({ sum }) => sum.start === start)
+export const sumKey = ({ block, start, quote }: Sum): string => `${block} ${start} ${quote}`
 
 /** A sum of this reading, or a figure of its text. Null if the text no longer has those words there. */
 export function findSum(typed: TypedPlanState, sum: Sum): ShownSum | null {
-  const placed = sumAt(typed, sum)
+  const sums = sumsOfBlock(typed, sum.block)
+  const placed = sums.find((one) => one.sum.start === sum.start)
   if (placed) return placed.sum.quote === sum.quote ? showSum(typed, placed) : null
-  const isPart = sumsOfBlock(typed, sum.block).some(
-    ({ words }) => words.start < sum.start + sum.quote.length && sum.start < words.end,
-  )
+  const isPart = sums.some(({ words }) => words.start < sum.start + sum.quote.length && sum.start < words.end)
   if (isPart || !textOfBlockId(typed, sum.block).startsWith(sum.quote, sum.start)) return null
   const form = sum.amount.per !== undefined || isForeign(typed, sum) ? 'partial' : 'whole'
   return { sum, state: 'leftOut', form, isFigure: true }

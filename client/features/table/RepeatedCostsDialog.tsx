@@ -12,13 +12,12 @@ import { Checkbox } from '../../ui/Field.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { giveAnswer, type Unanswered } from '../answers/giveAnswer.ts'
 import { answerWords } from '../answers/messages.ts'
+import { sumKey } from '../answers/sums.ts'
 import { sumText } from '../fieldEditor/readingText.ts'
 import { moneyWords } from './moneyMessages.ts'
 import { taskTableOfState } from './rows.ts'
 
 type Props = { editor: Editor; typed: TypedPlanState; onAnswered: () => void; onClose: () => void }
-
-const keyOf = ({ block, start, quote }: Sum): string => `${block} ${start} ${quote}`
 
 /** Asks which costs repeat the budget of a row. They stay in the text, and are not counted again. */
 export function RepeatedCostsDialog({ editor, typed, onAnswered, onClose }: Props): ReactNode {
@@ -29,7 +28,7 @@ export function RepeatedCostsDialog({ editor, typed, onAnswered, onClose }: Prop
   const [ticks, setTicks] = useState<ReadonlyMap<string, boolean>>(new Map())
   const [unanswered, setUnanswered] = useState<Unanswered | null>(null)
   const { rows, costs } = taskTableOfState(typed)
-  const isTicked = (sum: Sum): boolean => ticks.get(keyOf(sum)) === true
+  const isTicked = (sum: Sum): boolean => ticks.get(sumKey(sum)) === true
   const repeats = costs.filter(isTicked)
   const counted = [
     ...rows.flatMap(({ cost }) => cost ?? []),
@@ -54,14 +53,14 @@ export function RepeatedCostsDialog({ editor, typed, onAnswered, onClose }: Prop
     >
       {costs.map((sum) => (
         <Checkbox
-          key={keyOf(sum)}
+          key={sumKey(sum)}
           checked={isTicked(sum)}
           label={
             <span>
               <span lang={lang}>{sum.title}</span> <b>{sumText(sum.amount)}</b>
             </span>
           }
-          onChange={(isOn) => setTicks(new Map(ticks).set(keyOf(sum), isOn))}
+          onChange={(isOn) => setTicks(new Map(ticks).set(sumKey(sum), isOn))}
         />
       ))}
       <p className="strong" role="status">

@@ -14,7 +14,7 @@ import { type GridLine, lineAt, linesBetween, gridLinesOf, actionableRows } from
 import type { ShownGroup, ShownRow } from './rows.ts'
 
 /** What commands read and set. It is the active cell alone, a range of cells, or the ticked rows. */
-export type SelectedCells = {
+export type GridSelection = {
   kind: 'cell' | 'range' | 'rows'
   /** In screen order, each once. Empty on a heading. */
   rows: readonly ShownRow[]
@@ -28,16 +28,15 @@ export type SelectedCells = {
   isOnAdd: boolean
   /** Makes a cell active and focuses it once it is drawn. It ends a range, and leaves the ticks. */
   moveTo: (cursor: Cursor, scrolls?: boolean) => void
+  /** Gives the focus back to the active cell, without scrolling. */
+  refocus: () => void
   /** Selects these cells and makes the first active. After a write, flush the plan store first. */
   selectCells: (places: readonly GridPlace[], columns: readonly DataColumn[]) => void
   /** Ticks or unticks rows. It ends a range. */
   tick: (rows: readonly ShownRow[], isOn: boolean) => void
   /** Leaves only the active cell. */
   clear: () => void
-}
-
-/** The selection with what the grid's own keys, mouse and drawing need. */
-export type GridSelection = SelectedCells & {
+  // The rest is for the grid's own keys, mouse and drawing.
   grid: RefObject<HTMLDivElement | null>
   hasFocus: boolean
   /** Row ids. */
@@ -105,7 +104,7 @@ export function useSelection(
     () => (ticks.size === 0 ? [] : actionableRows(gridLinesOf(groups)).filter(({ id }) => ticks.has(id))),
     [groups, ticks],
   )
-  const selected = (): Pick<SelectedCells, 'kind' | 'rows' | 'columns'> => {
+  const selected = (): Pick<GridSelection, 'kind' | 'rows' | 'columns'> => {
     if (ticked.length > 0) return { kind: 'rows', rows: ticked, columns: allColumns }
     if (range && lines.length > 0)
       return {
@@ -149,6 +148,7 @@ export function useSelection(
     group: active?.group,
     isOnAdd: cursor?.column === 'add',
     corner: range?.corner ?? cursor,
+    refocus: () => cursor && moveTo(cursor, false),
     selectCells: (places, columns) => {
       const [first, last, left, right] = [places[0], places.at(-1), columns[0], columns.at(-1)]
       if (!first || !last || !left || !right) return

@@ -58,7 +58,7 @@ export function SumList({ grid, root, onGo }: Props): ReactNode {
     if (focusLine(root.current, Math.min(pending.index, shown.length - 1))) return
     const summary = root.current?.querySelector<HTMLElement>('.settled-sums summary')
     if (summary) summary.focus()
-    else if (selection.cursor) selection.moveTo(selection.cursor, false)
+    else selection.refocus()
   })
 
   const answersIn = ({ questions }: ListedLine, index: number): ReactNode =>
@@ -99,7 +99,6 @@ export function SumList({ grid, root, onGo }: Props): ReactNode {
       onClose: () => setOpened(null),
       onAnswered: () => {
         answered.current = { index, typed }
-        setOpened(null)
       },
     }
     if (editor === null) return null
