@@ -3,7 +3,7 @@ import { useMemo, useRef, useSyncExternalStore } from 'react'
 import type { Finding } from '#shared/plan/check/check.ts'
 import type { BlockId, UserId } from '#shared/plan/ids.ts'
 import { listPlaces, placesToCheck } from '#shared/questions/placesToCheck.ts'
-import { amountLabel } from '../../editor/readings/targetWords.ts'
+import { QUESTION_WORDS } from '#shared/questions/words.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { conflictWords } from '../conflicts/messages/conflicts.ts'
 import { findingWords } from './messages.ts'
@@ -13,10 +13,9 @@ import { keysLabel } from '../../lib/shortcuts.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useStage } from '../../sync/session/useStage.ts'
 import { ConflictList } from '../conflicts/ConflictList.tsx'
-import { exactWords } from '../fieldEditor/readingText.ts'
+import { sumText } from '../fieldEditor/readingText.ts'
 import { FindingRow } from './FindingRow.tsx'
 import { QuestionList } from './QuestionList.tsx'
-import { questionWords } from './questionMessages.ts'
 import { renumberFindings } from './quickFixes.ts'
 import type { TableTarget } from './tableTarget.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -52,7 +51,7 @@ export function CheckPanel(props: CheckPanelProps) {
   const { title } = useMessages(conflictWords)
   const conflicts = useSyncExternalStore(session.conflicts.subscribe, session.conflicts.get)
   const proofs = useProofreading(typed, session.doc)
-  const { overspent } = useMessages(questionWords)
+  const { overspent } = useMessages(QUESTION_WORDS)
   const isFrozen = useStage(session).round !== null
   const places = useMemo(
     () => placesToCheck({ ...typed, isFrozen }, props.findings, proofs.open),
@@ -80,10 +79,7 @@ export function CheckPanel(props: CheckPanelProps) {
           className="check-place note tone-bad strong"
           onClick={() => onGoToTable({ kind: 'total' })}
         >
-          {overspent(
-            amountLabel(overspending.excess, exactWords()),
-            amountLabel(overspending.stated, exactWords()),
-          )}
+          {overspent(sumText(overspending.excess), sumText(overspending.stated))}
         </button>
       )}
       {conflicts.length > 0 && (

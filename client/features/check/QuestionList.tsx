@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { useRoute } from 'wouter'
 import type { Question } from '#shared/questions/question.ts'
+import { QUESTION_WORDS } from '#shared/questions/words.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { usePaged } from '../../ui/usePaged.tsx'
@@ -14,6 +15,7 @@ const MAX_EXPANDED = 8
 /** The task table's open questions. Each leads to the place where it is answered. */
 export function QuestionList({ questions, onGo }: Props) {
   const words = useMessages(questionWords)
+  const { asks } = useMessages(QUESTION_WORDS)
   const lang = usePlanLang()
   const { shown, moreButton } = usePaged(questions)
   // Beside the table it would repeat the rows' questions. A list that led there stays open for the next one.
@@ -28,7 +30,7 @@ export function QuestionList({ questions, onGo }: Props) {
           <li key={`${question.block} ${index}`}>
             <button type="button" className="check-place" onClick={() => onGo(question)}>
               <span lang={lang}>{question.quote}</span>{' '}
-              <small className="text-warn">{words.asks[question.kind]}</small>
+              <small className="text-warn">{asks[question.kind]}</small>
             </button>
           </li>
         ))}

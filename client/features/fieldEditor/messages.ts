@@ -1,34 +1,5 @@
-import type { Every } from '#shared/plan/plan.ts'
 import { messages } from '../../i18n/messages.ts'
 import { enMonth } from '../../i18n/readings.ts'
-
-const hansEvery: Record<Every, string> = {
-  day: '每天',
-  week: '每周',
-  '2weeks': '每两周',
-  month: '每月',
-  '2months': '每两个月',
-  quarter: '每季度',
-  'half-year': '每半年',
-  year: '每年',
-}
-const hantEvery: Record<Every, string> = {
-  ...hansEvery,
-  week: '每週',
-  '2weeks': '每兩週',
-  '2months': '每兩個月',
-  quarter: '每季',
-}
-const enEvery: Record<Every, string> = {
-  day: 'daily',
-  week: 'weekly',
-  '2weeks': 'every 2 weeks',
-  month: 'monthly',
-  '2months': 'every 2 months',
-  quarter: 'quarterly',
-  'half-year': 'half-yearly',
-  year: 'yearly',
-}
 
 /** The fields of goals and items. Examples and choices are shown in the plan's language. */
 export const fieldFormWords = messages({
@@ -43,7 +14,16 @@ export const fieldFormWords = messages({
     recurrence: '多久一次',
     amount: '经费',
     none: '未写',
-    every: hansEvery,
+    every: {
+      day: '每天',
+      week: '每周',
+      '2weeks': '每两周',
+      month: '每月',
+      '2months': '每两个月',
+      quarter: '每季度',
+      'half-year': '每半年',
+      year: '每年',
+    },
     undecided: '待定',
     endOf: (month: number) => `${month}月底`,
     whatExamples: { goal: '如：发展新会员', monthlyItem: '如：组织春游' },
@@ -85,7 +65,7 @@ export const fieldFormWords = messages({
   },
   'zh-Hant': {
     none: '未填',
-    every: hantEvery,
+    every: { quarter: '每季' },
     restore: '恢復自動辨識',
     restoreOf: (field) => `${field}恢復自動辨識`,
   },
@@ -100,7 +80,16 @@ export const fieldFormWords = messages({
     recurrence: 'Repeats',
     amount: 'Budget',
     none: 'not given',
-    every: enEvery,
+    every: {
+      day: 'daily',
+      week: 'weekly',
+      '2weeks': 'every 2 weeks',
+      month: 'monthly',
+      '2months': 'every 2 months',
+      quarter: 'quarterly',
+      'half-year': 'half-yearly',
+      year: 'yearly',
+    },
     undecided: 'to be decided',
     endOf: (month) => `end of ${enMonth(month)}`,
     whatExamples: { goal: 'e.g. Grow membership', monthlyItem: 'e.g. Spring picnic' },

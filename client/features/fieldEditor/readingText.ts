@@ -10,10 +10,7 @@ import { formatField } from './fieldWords.ts'
 import { fieldFormWords } from './messages.ts'
 
 /** Figures in full, so that a misplaced 万 shows. */
-export const exactWords = (): ReadingWords => ({
-  ...messagesNow(readingWords),
-  figure: exactFigure,
-})
+const exactWords = (): ReadingWords => ({ ...messagesNow(readingWords), figure: exactFigure })
 
 export const sumText = (amount: Amount): string => amountLabel(amount, exactWords())
 
@@ -42,7 +39,7 @@ export function readingText(
   const { amount, owners, recurrence, months = [] } = values
   if (owners) return `= ${owners.join(' | ')}`
   if (amount) {
-    const sum = amountLabel(amount, exactWords())
+    const sum = sumText(amount)
     if (amount.per === undefined) return `= ${sum}`
     // A price for each meeting of an item that repeats has a total.
     const [cost] = totalBudget({
@@ -51,7 +48,7 @@ export function readingText(
       costs: [],
       monthly: entry && 'task' in entry ? [entry] : [],
     }).sums
-    return cost ? `= ${amountLabel(cost.total, exactWords())}` : words.rate(sum)
+    return cost ? `= ${sumText(cost.total)}` : words.rate(sum)
   }
   if (recurrence) {
     if (entry === undefined || !('expected' in entry) || recurrence.every === 'day') return ''

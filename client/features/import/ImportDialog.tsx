@@ -5,7 +5,7 @@ import { needsReview } from '#shared/questions/questions.ts'
 import { isSelectedByDefault, type ReadPart, type ReadParts } from '#shared/writing/import/readParts.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { Slot } from '../../plugins/Slot.tsx'
-import { importWords } from './messages.ts'
+import { type ImportProblem, importWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
 import { OriginOffer } from './wordReview/OriginOffer.tsx'
@@ -76,7 +76,6 @@ const EMPTY_SOURCE = pasted('')
 const MAX_PASTE_LENGTH = MAX_IMPORT_BYTES
 const DEBOUNCE_MS = 200
 
-type Problem = Extract<ImportState, { kind: 'problem' }>['why']
 type FormProps = ImportDialogProps & { typed: FormDraft<string> }
 
 function ImportForm({ plan, isLastYears = false, typed, onClose, onImport, places = [] }: FormProps) {
@@ -96,7 +95,7 @@ function ImportForm({ plan, isLastYears = false, typed, onClose, onImport, place
   const [dropping, setDropping] = useState(false)
   const isWholePlan = outcome.kind === 'read' && chosen.length === 1 && place === 'new'
   const replacement = useRef<() => Imported | undefined>(null)
-  const refuse = (why: Problem): void => {
+  const refuse = (why: ImportProblem): void => {
     // Most errors advise pasting the text instead, so show the text area again.
     setSource(EMPTY_SOURCE)
     setOutcome({ kind: 'problem', why })

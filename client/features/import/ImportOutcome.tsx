@@ -7,7 +7,6 @@ import { cellsOfRow, layoutOf, type TableLayout, tablesIn } from '#shared/readin
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { withColumnRole } from '../../editor/format/withColumnRole.ts'
 import { ColumnRoleSelect } from '../../editor/toolbar/ColumnRoleSelect.tsx'
-import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Checkbox } from '../../ui/Field.tsx'
@@ -48,15 +47,9 @@ function TableColumns({ part, onChange }: { part: ReadPart; onChange: (part: Rea
 /** A section's counts, up to the next heading. `heading` is null for text before the first one. */
 type OutlineRow = { heading: string | null; level: number; goals: number; items: number }
 
-const countByBlock = (entries: readonly { block: string }[]): Map<string, number> => {
-  const counts = new Map<string, number>()
-  for (const { block } of entries) counts.set(block, (counts.get(block) ?? 0) + 1)
-  return counts
-}
-
 function outlineOf(blocks: readonly Block[], plan: Plan): OutlineRow[] {
-  const goals = countByBlock(plan.goals)
-  const items = countByBlock(plan.monthly)
+  const goals = Map.groupBy(plan.goals, ({ block }) => block)
+  const items = Map.groupBy(plan.monthly, ({ block }) => block)
   const sections = new Map(plan.sections.map((section) => [section.block, section]))
   const rows: OutlineRow[] = [{ heading: null, level: 1, goals: 0, items: 0 }]
   for (const { id } of blocks) {
@@ -66,8 +59,8 @@ function outlineOf(blocks: readonly Block[], plan: Plan): OutlineRow[] {
     }
     const row = rows.at(-1)
     if (row === undefined) continue
-    row.goals += goals.get(id) ?? 0
-    row.items += items.get(id) ?? 0
+    row.goals += goals.get(id)?.length ?? 0
+    row.items += items.get(id)?.length ?? 0
   }
   return rows.filter((row) => row.heading !== null || row.goals + row.items > 0)
 }
@@ -90,9 +83,8 @@ type Props = SelectionProps & {
 /** Shows progress, an error, or a summary of what was recognised. */
 export function ImportOutcome({ outcome, chosen, onChoose, onChange, onStop }: Props) {
   const words = useMessages(importWords)
-  const language = useLanguage()
   const parts = outcome.kind === 'read' ? outcome.read.parts : []
-  const [only] = parts
+  const only = parts.length === 1 ? parts[0] : undefined
   const isBusy = outcome.kind === 'opening' || outcome.kind === 'reading'
   const replace = (old: ReadPart, changed: ReadPart): void => {
     if (outcome.kind !== 'read') return
@@ -102,7 +94,7 @@ export function ImportOutcome({ outcome, chosen, onChoose, onChange, onStop }: P
   }
   return (
     <div className="stack import-outcome" aria-live="polite" aria-busy={isBusy}>
-      {outcome.kind === 'problem' && <p className="error-note">{words.problem(outcome.why)}</p>}
+      {outcome.kind === 'problem' && <p className="error-note">{words.problems[outcome.why]}</p>}
       {isBusy && (
         <p className="row">
           <progress aria-label={words[outcome.kind]} />
@@ -114,14 +106,9 @@ export function ImportOutcome({ outcome, chosen, onChoose, onChange, onStop }: P
           )}
         </p>
       )}
-      {outcome.kind === 'read' && parts.length === 1 && only !== undefined && (
-        <>
-          <p className="note tone-good strong import-summary">{importSummary(only, language)}</p>
-          <Omitted omitted={outcome.read.omitted} />
-          <TableColumns part={only} onChange={(part) => replace(only, part)} />
-        </>
-      )}
-      {outcome.kind === 'read' && parts.length > 1 && <Omitted omitted={outcome.read.omitted} />}
+      {only && <p className="note tone-good strong import-summary">{importSummary(only)}</p>}
+      {outcome.kind === 'read' && parts.length > 0 && <Omitted omitted={outcome.read.omitted} />}
+      {only && <TableColumns part={only} onChange={(part) => replace(only, part)} />}
       {parts.length > 1 && (
         <PartPicker parts={parts} chosen={chosen} onChoose={onChoose} onReplace={replace} />
       )}
@@ -141,7 +128,6 @@ type PartPickerProps = SelectionProps & {
 /** Selects plans from a source that holds several. */
 function PartPicker({ parts, chosen, onChoose, onReplace }: PartPickerProps) {
   const words = useMessages(importWords)
-  const language = useLanguage()
   const leftOut = parts.filter((part) => !chosen.includes(part) && !hasPlanContent(part)).length
   return (
     <fieldset className="import-parts">
@@ -167,7 +153,7 @@ function PartPicker({ parts, chosen, onChoose, onReplace }: PartPickerProps) {
               label={
                 <span>
                   {planName(part.front, part.blocks) ?? words.untitled}
-                  <small>{importSummary(part, language)}</small>
+                  <small>{importSummary(part)}</small>
                 </span>
               }
             />

@@ -7,7 +7,6 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { usePlanSelector } from '../../editor/readings/planStore.ts'
 import { isLocalEdit, undoManagerOf } from '../../editor/yjs/binding.ts'
 import { commonWords } from '../../i18n/common.ts'
-import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { tableTarget } from '../check/tableTarget.ts'
 import { importWords } from './messages.ts'
@@ -33,7 +32,6 @@ type PasteNoteProps = {
 export function PasteNote({ editor, note, onUndone, onClose }: PasteNoteProps) {
   const importing = useMessages(importWords)
   const common = useMessages(commonWords)
-  const language = useLanguage()
   const typed = usePlanSelector(editor, (all) => (note?.kind === 'new' ? all : null))
   useEffect(() => {
     if (note === null || editor === null) return undefined
@@ -75,7 +73,7 @@ export function PasteNote({ editor, note, onUndone, onClose }: PasteNoteProps) {
   const clutter = note.kind === 'read' ? note.clutter : []
   return (
     <div ref={banner} className="plan-banner plan-imported" role="status" tabIndex={-1}>
-      <span>{importSummary(read, language)}</span>
+      <span>{importSummary(read)}</span>
       {note.kind === 'read' && (
         <Button onClick={() => undo(clutter.length > 0 ? 2 : 1)}>{importing.undo}</Button>
       )}

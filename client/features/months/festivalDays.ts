@@ -14,8 +14,9 @@ const SOLAR_FESTIVALS = {
   national: [10, 1],
 } as const satisfies Record<string, readonly [number, number]>
 
-export type SolarFestival = keyof typeof SOLAR_FESTIVALS
-export type FestivalDay = { festival: SolarFestival | LunarFestival; day: number }
+type SolarFestival = keyof typeof SOLAR_FESTIVALS
+export type Festival = SolarFestival | LunarFestival
+export type FestivalDay = { festival: Festival; day: number }
 
 /** The festivals of a month by day; the lunar ones only where its year is known. */
 export function festivalDays(termMonth: TermMonth): FestivalDay[] {

@@ -1,58 +1,41 @@
-import type { SolarFestival } from './festivalDays.ts'
-import type { LunarFestival } from '#shared/plan/calendar/lunar.ts'
 import { messages } from '../../i18n/messages.ts'
 import { enMonth } from '../../i18n/readings.ts'
+import type { Festival } from './festivalDays.ts'
 
-type FestivalKey = SolarFestival | LunarFestival
-
-const hansFestivals: Record<FestivalKey, string> = {
-  newYear: '元旦',
-  women: '三八妇女节',
-  labour: '劳动节',
-  youth: '青年节',
-  children: '儿童节',
-  party: '建党节',
-  army: '建军节',
-  teachers: '教师节',
-  national: '国庆节',
-  spring: '春节',
-  lantern: '元宵节',
-  dragonBoat: '端午节',
-  midAutumn: '中秋节',
-  doubleNinth: '重阳节',
-}
-const hantFestivals: Record<FestivalKey, string> = {
-  newYear: '元旦',
-  women: '三八婦女節',
-  labour: '勞動節',
-  youth: '青年節',
-  children: '兒童節',
-  party: '建黨節',
-  army: '建軍節',
-  teachers: '教師節',
-  national: '國慶節',
-  spring: '春節',
-  lantern: '元宵節',
-  dragonBoat: '端午節',
-  midAutumn: '中秋節',
-  doubleNinth: '重陽節',
-}
-const enFestivals: Record<FestivalKey, string> = {
-  newYear: 'New Year’s Day',
-  women: 'Women’s Day',
-  labour: 'Labour Day',
-  youth: 'Youth Day',
-  children: 'Children’s Day',
-  party: 'Party Day',
-  army: 'Army Day',
-  teachers: 'Teachers’ Day',
-  national: 'National Day',
-  spring: 'Spring Festival',
-  lantern: 'Lantern Festival',
-  dragonBoat: 'Dragon Boat Festival',
-  midAutumn: 'Mid-Autumn Festival',
-  doubleNinth: 'Double Ninth Festival',
-}
+const festivalNames = messages({
+  'zh-Hans': {
+    newYear: '元旦',
+    women: '三八妇女节',
+    labour: '劳动节',
+    youth: '青年节',
+    children: '儿童节',
+    party: '建党节',
+    army: '建军节',
+    teachers: '教师节',
+    national: '国庆节',
+    spring: '春节',
+    lantern: '元宵节',
+    dragonBoat: '端午节',
+    midAutumn: '中秋节',
+    doubleNinth: '重阳节',
+  },
+  en: {
+    newYear: 'New Year’s Day',
+    women: 'Women’s Day',
+    labour: 'Labour Day',
+    youth: 'Youth Day',
+    children: 'Children’s Day',
+    party: 'Party Day',
+    army: 'Army Day',
+    teachers: 'Teachers’ Day',
+    national: 'National Day',
+    spring: 'Spring Festival',
+    lantern: 'Lantern Festival',
+    dragonBoat: 'Dragon Boat Festival',
+    midAutumn: 'Mid-Autumn Festival',
+    doubleNinth: 'Double Ninth Festival',
+  },
+})
 
 export const monthWords = messages({
   'zh-Hans': {
@@ -61,13 +44,14 @@ export const monthWords = messages({
     recurring: '常规工作',
     rest: (count: number) => `还有 ${count} 项`,
     moveOf: (task: string) => `把“${task}”改到别的月份`,
-    festival: (festival: FestivalKey, day: number, _month: number) => `${hansFestivals[festival]} ${day}日`,
+    festival: (festival: Festival, day: number, _month: number) =>
+      `${festivalNames['zh-Hans'][festival]} ${day}日`,
   },
   'zh-Hant': {
     undated: '月份未定',
     recurring: '例行工作',
     moveOf: (task) => `把「${task}」改到其他月份`,
-    festival: (festival, day) => `${hantFestivals[festival]} ${day}日`,
+    festival: (festival, day) => `${festivalNames['zh-Hant'][festival]} ${day}日`,
   },
   en: {
     yearMonth: (year, month) => `${enMonth(month)} ${year}`,
@@ -75,6 +59,6 @@ export const monthWords = messages({
     recurring: 'Recurring items',
     rest: (count: number) => `${count} more`,
     moveOf: (task) => `Move “${task}” to another month`,
-    festival: (festival, day, month) => `${enFestivals[festival]}, ${day} ${enMonth(month).slice(0, 3)}`,
+    festival: (festival, day, month) => `${festivalNames.en[festival]}, ${day} ${enMonth(month).slice(0, 3)}`,
   },
 })

@@ -36,8 +36,7 @@ async function findPlan(tag: string | undefined): Promise<HomePlan | null> {
 /** Offers to take a reviewed Word file to the plan it came from, instead of importing its whole text. */
 export function OriginOffer({ plan, upload, onClose, children }: OriginOfferProps) {
   const words = useMessages(wordReviewWords)
-  const { cancel } = useMessages(commonWords)
-  const { untitled } = useMessages(commonWords)
+  const { cancel, untitled } = useMessages(commonWords)
   const [declined, setDeclined] = useState<Uint8Array | null>(null)
   const tag = upload?.bytes === declined ? undefined : upload?.tag
   const isHere = plan !== undefined && planTag(plan) === tag

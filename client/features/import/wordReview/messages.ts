@@ -1,6 +1,5 @@
 import { messages } from '../../../i18n/messages.ts'
-
-const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`
+import { plural } from '../../../i18n/readings.ts'
 
 /** Importing a reviewed Word file. */
 export const wordReviewWords = messages({
@@ -52,10 +51,10 @@ export const wordReviewWords = messages({
     damaged:
       'The version information in this file is damaged or missing. Export the plan again, paste the edited text into the new file and import that.',
     summary: (edits: number, comments: number) =>
-      `${count(edits, 'suggestion')} and ${count(comments, 'comment')}. `,
+      `${plural(edits, 'suggestion')} and ${plural(comments, 'comment')}. `,
     effect: 'They will appear under Comments. The text changes only when a suggestion is accepted.',
     nothing: 'No new changes or comments.',
-    known: (n: number) => `Skipped ${count(n, 'item')} already imported or already in the text.`,
+    known: (n: number) => `Skipped ${plural(n, 'item')} already imported or already in the text.`,
     frozen:
       'The text is locked, so nothing can be imported. Withdraw the vote first or, if the plan is adopted, make these changes in an amendment.',
     notAllowed: 'You cannot edit this plan. Ask the chair or a member to import the file.',

@@ -1,7 +1,7 @@
 import type { Question } from '#shared/questions/question.ts'
+import { QUESTION_WORDS } from '#shared/questions/words.ts'
 import { messagesNow } from '../../../i18n/messages.ts'
 import { readingWords } from '../../../i18n/readings.ts'
-import { questionWords } from '../../check/questionMessages.ts'
 import { sumText } from '../../fieldEditor/readingText.ts'
 import { tableQuestionWords } from './messages.ts'
 
@@ -14,7 +14,7 @@ export function questionPrompt(question: Question): string {
   if (question.kind === 'doubt' && question.entry.doubt)
     return why(question.entry.doubt.reason, question.entry.doubt.readings)
   if (question.kind === 'work') return why('reworded', [])
-  if (question.kind !== 'sum') return messagesNow(questionWords).asks[question.kind]
+  if (question.kind !== 'sum') return messagesNow(QUESTION_WORDS).asks[question.kind]
   const reasons: Partial<Record<string, string>> = words.reasons
   // The sum's own button asks what an `unclear-sum` would.
   const doubt = question.doubt?.reason === 'unclear-sum' ? null : question.doubt
