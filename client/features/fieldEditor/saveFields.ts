@@ -12,11 +12,6 @@ import { isRewritten, rebaseDraft } from './rebaseDraft.ts'
 /** Why nothing was saved. */
 export type SaveObstacle = { reason: OperationRefusal } | { reason: 'conflict'; theirs: string }
 
-type SaveOptions = {
-  /** The `theirs` of a conflict that the author has seen and decided for her own words. */
-  overrides?: string | undefined
-}
-
 export const operationOf = ({
   opened: { block, kind, index },
   words,
@@ -40,11 +35,14 @@ export function saveOperation(editor: Editor, operation: Operation): SaveObstacl
   return reason === undefined ? null : { reason }
 }
 
-/** Writes the draft's words into the text as it is now, which colleagues may have edited. Null means saved. */
+/**
+ * Writes the draft's words into the text as it is now, which colleagues may have edited. Null means saved.
+ * `overrides` is the `theirs` of a conflict that the author has seen and decided for her own words.
+ */
 export async function saveFields(
   editor: Editor,
   draft: EntryDraft,
-  { overrides }: SaveOptions = {},
+  { overrides }: { overrides?: string | undefined } = {},
 ): Promise<SaveObstacle | null> {
   const { opened, words } = draft
   const { block, kind, adding } = opened

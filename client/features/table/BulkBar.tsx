@@ -31,7 +31,6 @@ export function BulkBar({ journal, count, plan, people, onApply, onCancel, child
   const { owners } = useMessages(fieldFormWords)
   const { cancel } = useMessages(commonWords)
   const [open, setOpen] = useState<{ name: 'setOwner' | 'setTime'; anchor: HTMLElement } | null>(null)
-  const { examples } = fieldFormWords[plan.lang]
   const close = (): void => setOpen(null)
   const time = useDraft(journal, {
     name: 'time of several',
@@ -65,7 +64,6 @@ export function BulkBar({ journal, count, plan, people, onApply, onCancel, child
           journal={journal}
           anchor={open.anchor}
           label={owners}
-          example={examples.owners}
           people={people}
           lang={plan.lang}
           onApply={(names) => onApply(() => ({ owners: names }))}
@@ -88,7 +86,7 @@ export function BulkBar({ journal, count, plan, people, onApply, onCancel, child
           </Button>
           <WordsForm
             label={words.otherTime}
-            example={examples.months}
+            example={fieldFormWords[plan.lang].examples.months}
             value={time.value}
             onChange={time.set}
             onApply={(typed) => setTime((opened) => changesOfCell(opened, 'time', typed))}

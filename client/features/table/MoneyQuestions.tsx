@@ -76,16 +76,13 @@ export function MoneyQuestions({ editor, typed, selection }: GridContext) {
   const table = taskTableOfState(typed)
   const note = editor && typed.isWordsOnly ? words.forWriters : ''
   const [isChoosing, setChoosing] = useState(false)
-  // The pressed button goes away.
-  const leave = (): void => {
-    if (selection.cursor) selection.moveTo(selection.cursor, false)
-  }
   const decide: Decide =
     editor && !typed.isWordsOnly
       ? (operation) => {
           runOperations(editor, [operation])
           planStoreOf(editor).flush()
-          leave()
+          // The pressed button goes away.
+          selection.refocus()
         }
       : null
   if (isChoosing && decide === null) setChoosing(false)
@@ -97,7 +94,7 @@ export function MoneyQuestions({ editor, typed, selection }: GridContext) {
           {...{ editor, typed }}
           onAnswered={() => {
             flushSync(() => setChoosing(false))
-            leave()
+            selection.refocus()
           }}
           onClose={() => setChoosing(false)}
         />

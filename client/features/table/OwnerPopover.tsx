@@ -7,6 +7,7 @@ import { Field } from '../../ui/Field.tsx'
 import { Form } from '../../ui/Form.tsx'
 import { Popover } from '../../ui/Popover.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
+import { fieldFormWords } from '../fieldEditor/messages.ts'
 import { tableWords } from './messages.ts'
 import { PeopleButtons, type PeopleProps, withFullName } from './PeopleButtons.tsx'
 
@@ -43,7 +44,7 @@ export function WordsForm({ label, example, value, onChange, onApply, children }
 }
 
 type OwnerPopoverProps = Pick<PeopleProps, 'people' | 'lang'> &
-  Pick<WordsFormProps, 'label' | 'example' | 'onApply'> & {
+  Pick<WordsFormProps, 'label' | 'onApply'> & {
     journal: Journal
     anchor: HTMLElement
     onClose: () => void
@@ -51,7 +52,7 @@ type OwnerPopoverProps = Pick<PeopleProps, 'people' | 'lang'> &
 
 /** One click on a name, or typed names. */
 export function OwnerPopover(props: OwnerPopoverProps) {
-  const { journal, anchor, people, lang, label, example, onApply } = props
+  const { journal, anchor, people, lang, label, onApply } = props
   const typed = useDraft(journal, { name: `owners ${label}`, label, initial: '', words: joinWords })
   const { value } = typed
   const onClose = typed.closing(props.onClose)
@@ -69,7 +70,8 @@ export function OwnerPopover(props: OwnerPopoverProps) {
       onClose={onClose}
     >
       <WordsForm
-        {...{ label, example, value }}
+        {...{ label, value }}
+        example={fieldFormWords[lang].examples.owners}
         onChange={typed.set}
         onApply={(words) => apply(withFullName(people, words, lang))}
       >

@@ -1,7 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { useId, useState } from 'react'
 import type { Plan } from '#shared/plan/plan.ts'
-import { runOperations } from '../../editor/commands/write.ts'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -10,7 +9,7 @@ import { Field } from '../../ui/Field.tsx'
 import { PopoverForm } from '../../ui/PopoverForm.tsx'
 import { RestoredHint } from '../../ui/RestoredHint.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
-import type { SaveObstacle } from '../fieldEditor/saveFields.ts'
+import { type SaveObstacle, saveOperation } from '../fieldEditor/saveFields.ts'
 import { moneyWords } from './moneyMessages.ts'
 import { SumReading } from '../answers/SumReading.tsx'
 
@@ -54,8 +53,8 @@ export function StatedBudgetForm({
     if (words === initial) return close()
     const isSeen = stated === initial || (obstacle?.reason === 'conflict' && obstacle.theirs === stated)
     if (!isSeen) return setObstacle({ reason: 'conflict', theirs: stated })
-    const reason = runOperations(editor, [{ type: 'budget', words, addsUp: true }]).get(0)
-    if (reason !== undefined) return setObstacle({ reason })
+    const found = saveOperation(editor, { type: 'budget', words, addsUp: true })
+    if (found !== null) return setObstacle(found)
     planStoreOf(editor).flush()
     close()
   }

@@ -29,7 +29,7 @@ import { PlanPeriod } from './PlanPeriod.tsx'
 import { useQuestions } from './review/useQuestions.tsx'
 import { type FrontAndBlocks, useRowChanges } from './rowChanges.ts'
 import { useOwnerOffers } from './ownerOffers/useOwnerOffers.ts'
-import { mergeNotes, useRowNotes } from './rowNotes.ts'
+import { mergeNotes, useOpenComments, useRowNotes } from './rowNotes.ts'
 import { type KnownRows, taskTableOfState, useGroups } from './rows.ts'
 import { TableHead } from './TableHead.tsx'
 import { TableTotal } from './TableTotal.tsx'
@@ -104,14 +104,10 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
 
   const offers = useOwnerOffers(grid)
   const questions = useQuestions(grid, isFrozen, onGo)
+  const openComments = useOpenComments(journal, comments?.commenting)
   // What rows show besides their words. `CELL_NOTES` draws it.
-  const notes = mergeNotes(
-    changes.notes,
-    offers.notes,
-    questions.notes,
-    useRowNotes(typed, session, comments?.commenting),
-  )
-  const groupThreads = useGroupThreads(grid, comments?.commenting)
+  const notes = mergeNotes(changes.notes, offers.notes, questions.notes, useRowNotes(typed, openComments))
+  const groupThreads = useGroupThreads(grid, openComments)
   const commands = useCommands(grid)
   const rowActions = useRowActions(grid, {
     notes,

@@ -1,5 +1,5 @@
 /** The open comments, conflicts and questions of each row. */
-import { useMemo, useSyncExternalStore } from 'react'
+import { useMemo } from 'react'
 import type * as Y from 'yjs'
 import type { EventId } from '#shared/plan/ids.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
@@ -9,9 +9,10 @@ import { passagesOfDoc } from '#shared/text/passages.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { createObservable } from '../../lib/observable.ts'
-import type { PlanSession } from '../../sync/planSession.ts'
+import { useObservable } from '../../lib/useObservable.ts'
+import type { Journal } from '../../sync/record/journal.ts'
 import type { Asked } from './review/asked.ts'
-import { type PlainRow, rowsByBlock, type ShownRow } from './rows.ts'
+import { rowsByBlock, type ShownRow } from './rows.ts'
 
 /** A row renders again when a field changes. Arrays are compared by their items, and all else by identity. */
 export type RowNotes = {
@@ -34,34 +35,37 @@ export function mergeNotes(...sources: readonly NotesByRow[]): NotesByRow {
   return merged
 }
 
-export const NO_PLACES = createObservable<ReadonlyMap<string, ResolvedAnchor>>(new Map())
+const NO_PLACES = createObservable<ReadonlyMap<string, ResolvedAnchor>>(new Map())
+
+export type OpenComment = { id: EventId; place: ResolvedAnchor }
+
+/** The unresolved threads that have a place in the text. A private copy has none. */
+export function useOpenComments(journal: Journal, commenting: Commenting | undefined): OpenComment[] {
+  const places = useObservable(commenting?.places ?? NO_PLACES)
+  const threads = useObservable(journal.threads)
+  return useMemo(
+    () =>
+      threads.flatMap(({ id, resolved }) => {
+        const place = places.get(id)
+        return resolved || place === undefined ? [] : { id, place }
+      }),
+    [places, threads],
+  )
+}
 
 /** Where a quote stands in its block, or -1. A frozen plan's offsets are those of the whole text. */
 const startIn = (text: string, quote: string, start = 0): number =>
   text.startsWith(quote, start) ? start : text.indexOf(quote)
 
 /** The open comments on each row. */
-export function useRowNotes(
-  typed: TypedPlanState,
-  { journal }: PlanSession,
-  commenting: Commenting | undefined,
-): NotesByRow {
-  const { subscribe, get } = commenting?.places ?? NO_PLACES
-  const places = useSyncExternalStore(subscribe, get)
-  const threads = useSyncExternalStore(journal.threads.subscribe, journal.threads.get)
+export function useRowNotes(typed: TypedPlanState, comments: readonly OpenComment[]): NotesByRow {
   return useMemo(() => {
     const notes = new Map<string, RowNotes>()
-    if (commenting === undefined || places.size === 0) return notes
+    if (comments.length === 0) return notes
     const texts = new Map(typed.blocks.map(({ id, text }) => [id, text]))
     const rowsAt = rowsByBlock(typed)
-    const notesOf = ({ key }: PlainRow): RowNotes => {
-      const own = notes.get(key) ?? {}
-      notes.set(key, own)
-      return own
-    }
-    for (const { id, resolved } of threads) {
-      const place = places.get(id)
-      if (resolved || place?.kind !== 'range') continue
+    for (const { id, place } of comments) {
+      if (place.kind !== 'range') continue
       const rows = rowsAt(place.block)
       const { from, to } = place
       const touched = rows.filter((row) => {
@@ -73,10 +77,11 @@ export function useRowNotes(
       })
       // A comment on a tail, or on another cell, touches no entry's own words.
       const isOfAll = rows.length === 1 || rows.every(({ block }) => block !== place.block)
-      for (const row of isOfAll ? rows : touched) notesOf(row).threads = [...(notesOf(row).threads ?? []), id]
+      for (const { key } of isOfAll ? rows : touched)
+        notes.set(key, { threads: [...(notes.get(key)?.threads ?? []), id] })
     }
     return notes
-  }, [typed, places, threads, commenting])
+  }, [typed, comments])
 }
 
 /** An anchor on a row's words, or on its block if those run over several paragraphs. */

@@ -2,7 +2,6 @@ import { type ReactNode, useState } from 'react'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { type FormChanges, entryDraftOf } from '../fieldEditor/draft.ts'
-import { fieldFormWords } from '../fieldEditor/messages.ts'
 import { peopleOf } from '../fieldEditor/offers.ts'
 import type { OpenedEntry } from '../fieldEditor/openEntry.ts'
 import { renamedOwner, saveEntries } from '../fieldEditor/saveEntries.ts'
@@ -55,7 +54,7 @@ export function useBulkEditing(grid: GridContext, barButtons: ReactNode): BulkEd
       ...(rows.length < all.length ? [noFields] : []),
       ...lostDays,
     ])
-    if (selection.cursor !== null) selection.moveTo(selection.cursor, false)
+    selection.refocus()
   }
   const rename = (from: string, to: string): void =>
     write([...new Set(shown().filter(({ entry }) => entry?.owners.includes(from)))], (opened) =>
@@ -82,7 +81,6 @@ export function useBulkEditing(grid: GridContext, barButtons: ReactNode): BulkEd
           journal={journal}
           anchor={renaming.anchor}
           label={words.renameOf(renaming.name)}
-          example={fieldFormWords[plan.lang].examples.owners}
           people={peopleOf(members, plan).filter((name) => name !== renaming.name)}
           lang={plan.lang}
           onApply={(to) => rename(renaming.name, to)}

@@ -1,4 +1,3 @@
-import type { Editor } from '@tiptap/core'
 import { useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { Plan } from '#shared/plan/plan.ts'
@@ -13,7 +12,6 @@ import { newBlockId } from '../../editor/schema/ids.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { commonWords } from '../../i18n/common.ts'
-import type { Journal } from '../../sync/record/journal.ts'
 import type { FormChanges } from '../fieldEditor/draft.ts'
 import { openEntry } from '../fieldEditor/openEntry.ts'
 import { type CellContent, CellEditor, type CellExit } from './CellEditor.tsx'
@@ -24,24 +22,15 @@ import { entryCell } from './entryCell.tsx'
 import type { CellEditing, GridContext } from './gridContext.ts'
 import { destination, lineAt } from './lines.ts'
 import type { ShownGroup } from './rows.ts'
-import type { GridSelection } from './useSelection.ts'
 
 type NewRow = ((EntryRef & { adding: NewEntry }) | CostRef) & { preset: FormChanges }
 /** The table keeps its reading and grouping while a cell is open, so that nothing moves or hides that cell. */
 export type OpenCell = { typed: TypedPlanState; grouping: Grouping; cursor: Cursor; newRow?: NewRow }
 
-type Options = Pick<GridContext, 'latest'> & {
-  journal: Journal
-  /** Null for a reader. */
-  editor: Editor | null
-  /** The reading on the screen. */
-  typed: TypedPlanState
+type Options = Omit<GridContext, 'columns' | 'cells' | 'notices'> & {
   /** The newest reading, with which a cell opens. */
   live: TypedPlanState
   grouping: Grouping
-  members: readonly string[]
-  groups: readonly ShownGroup[]
-  selection: GridSelection
   open: OpenCell | null
   setOpen: (open: OpenCell | null) => void
 }

@@ -1,8 +1,7 @@
-import { useMemo, useSyncExternalStore } from 'react'
+import { useMemo } from 'react'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
-import type { Commenting } from '../../editor/comments/commenting.ts'
 import type { GridContext } from './gridContext.ts'
-import { NO_PLACES } from './rowNotes.ts'
+import type { OpenComment } from './rowNotes.ts'
 import { type ShownGroup, taskTableOfState } from './rows.ts'
 
 /** By group key. */
@@ -10,15 +9,12 @@ export type ThreadsByGroup = ReadonlyMap<string, readonly EventId[]>
 
 /** The open comments on the headings of the text, under the groups that stand for those headings. */
 export function useGroupThreads(
-  { journal, typed, groups }: GridContext,
-  commenting: Commenting | undefined,
+  { typed, groups }: GridContext,
+  comments: readonly OpenComment[],
 ): ThreadsByGroup {
-  const { subscribe, get } = commenting?.places ?? NO_PLACES
-  const places = useSyncExternalStore(subscribe, get)
-  const threads = useSyncExternalStore(journal.threads.subscribe, journal.threads.get)
   return useMemo(() => {
     const found = new Map<string, EventId[]>()
-    if (places.size === 0) return found
+    if (comments.length === 0) return found
     const months = new Map(typed.blocks.map((block) => [block.id, block.months]))
     const sections = Map.groupBy(taskTableOfState(typed).rows, ({ section }) => section?.block)
     const ofMonth = (firstItem: BlockId): ShownGroup[] =>
@@ -33,12 +29,11 @@ export function useGroupThreads(
           rows.filter(({ section }) => section?.block === heading).length === size,
       )
     }
-    for (const { id, resolved } of threads) {
-      const place = places.get(id)
-      if (resolved || place === undefined || place.kind === 'orphan') continue
+    for (const { id, place } of comments) {
+      if (place.kind === 'orphan') continue
       for (const { key } of (place.kind === 'month' ? ofMonth : ofSection)(place.block))
         found.set(key, [...(found.get(key) ?? []), id])
     }
     return found
-  }, [typed, groups, places, threads])
+  }, [typed, groups, comments])
 }

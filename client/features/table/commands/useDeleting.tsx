@@ -91,10 +91,9 @@ export function useDeleting(
       return ''
     })
   const close = (): void => {
-    const { selection } = grid
     flushSync(() => {
       setQuestion(null)
-      if (selection.cursor) selection.moveTo(selection.cursor, false)
+      grid.selection.refocus()
     })
   }
   const answer = ({ rows }: Question, type: Removal): void => {

@@ -30,10 +30,9 @@ export function useTitledPaste(
     return ''
   }
   const close = (): void => {
-    const { selection } = grid
     flushSync(() => {
       setPending(null)
-      if (selection.cursor) selection.moveTo(selection.cursor, false)
+      grid.selection.refocus()
     })
   }
   const confirm = (paste: TitledPaste): void => {
