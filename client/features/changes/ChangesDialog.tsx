@@ -5,7 +5,7 @@ import { ChangedImages, hasImages } from '../../ui/files/ChangedImages.tsx'
 import { changeWords } from './messages.ts'
 import { useChangeFooters } from '../history/useChangeFooters.tsx'
 import { historyWords } from '../history/messages.ts'
-import { localeOf, useLanguage } from '../../i18n/language.ts'
+import { formatTime } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Redline } from '../../ui/Redline.tsx'
@@ -26,7 +26,6 @@ type ChangesDialogProps = {
 /** 上次看过之后的修改: each changed block with its authors, its data and its redline. */
 export default function ChangesDialog({ session, visit, editor, onGo, onClose }: ChangesDialogProps) {
   const words = useMessages(changeWords)
-  const language = useLanguage()
   const { doc } = session
   const [blocks, setBlocks] = useState(() => changesSince(visit, doc))
   const changes = blocks.filter(isChanged)
@@ -51,10 +50,7 @@ export default function ChangesDialog({ session, visit, editor, onGo, onClose }:
       size="large"
       closeButton="top"
       title={words.title}
-      description={words.summary(
-        new Date(visit.at).toLocaleString(localeOf(language), { dateStyle: 'medium', timeStyle: 'short' }),
-        changes.length,
-      )}
+      description={words.summary(formatTime(visit.at), changes.length)}
       finalFocus={() => restoresFocus.current}
       onClose={onClose}
     >

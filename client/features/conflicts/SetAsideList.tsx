@@ -1,5 +1,5 @@
 import { type RefObject, useSyncExternalStore } from 'react'
-import { localeOf, useLanguage } from '../../i18n/language.ts'
+import { formatTime } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { refusals } from '../../i18n/refusals.ts'
 import { reviewWords } from './messages/review.ts'
@@ -15,7 +15,6 @@ export function SetAsideList({ session, container }: SetAsideListProps) {
   const words = useMessages(reviewWords)
   const { diverged, restored } = useMessages(syncWords)
   const reasons = { ...useMessages(refusals), diverged, restored, 'merged-away': words.blockGone }
-  const language = useLanguage()
   const records = useSyncExternalStore(session.setAsideEdits.subscribe, session.setAsideEdits.get)
   const access = useSyncExternalStore(session.access.subscribe, session.access.get)
   return records
@@ -23,8 +22,7 @@ export function SetAsideList({ session, container }: SetAsideListProps) {
     .map(({ id, at, reason, edits }) => (
       <section key={id}>
         <p>
-          {new Date(at).toLocaleString(localeOf(language), { dateStyle: 'medium', timeStyle: 'short' })} ·{' '}
-          {reasons[reason]}
+          {formatTime(at)} · {reasons[reason]}
         </p>
         {reason === 'plan-frozen' && access?.mayWrite !== true && <p>{words.howToCarry}</p>}
         <ul className="list">

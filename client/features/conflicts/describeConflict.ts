@@ -124,23 +124,6 @@ function withKeptClauses({
   return isWhole ? { ours: wanted, theirs: current } : { ours, theirs }
 }
 
-function describeSumChoice(
-  { sum, ours, theirs }: SumChoice,
-  language: Language,
-): Texts & { subject: string; isField: boolean } {
-  const { sumRoles } = reviewWords[language]
-  const [own, other] = [sumRoles[ours ?? 'none'], sumRoles[theirs ?? 'none']]
-  return {
-    subject: `${sum.title} ${sumWords(sum)}`.trim(),
-    isField: true,
-    base: '',
-    ours: own,
-    theirs: other,
-    before: '',
-    after: '',
-  }
-}
-
 /**
  * Formats a conflict for display. `subject` names what differs, and is empty for a conflict in a sentence. The values of
  * a labelled field stand alone: with the words around them, the original would be a line that nobody wrote.
@@ -151,11 +134,15 @@ export function describeConflict(
   choice: SumChoice | null = null,
 ): Texts & { subject: string; isField: boolean } {
   const { kind, field, base, before, after } = conflict
+  const { subjects, sumRoles } = reviewWords[language]
+  const alone = { isField: true, before: '', after: '' }
+  if (choice !== null) {
+    const [ours, theirs] = [sumRoles[choice.ours ?? 'none'], sumRoles[choice.theirs ?? 'none']]
+    return { ...alone, subject: `${choice.sum.title} ${sumWords(choice.sum)}`.trim(), base: '', ours, theirs }
+  }
   const { ours, theirs } = withKeptClauses(conflict)
-  if (choice !== null) return describeSumChoice(choice, language)
   const label = labelOf(conflict)
-  if (label !== undefined) return { subject: label, isField: true, base, ours, theirs, before: '', after: '' }
-  const { subjects } = reviewWords[language]
+  if (label !== undefined) return { ...alone, subject: label, base, ours, theirs }
   const topic = isDecisionKey(field ?? '') ? 'decision' : (field ?? kind)
   const lines = describe(conflict.patch?.from ?? []).split('\n')
   const ellipsis = (context: string, edge: 'startsWith' | 'endsWith'): string =>

@@ -1,6 +1,7 @@
 import type { BlockDifference } from '#shared/plan/compare/difference.ts'
 import { endOfText, startOfText } from '#shared/plan/compare/splitTokens.ts'
 import { redlineOf } from '#shared/plan/compare/wordDifference.ts'
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'
 import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import type { ChangeAuthors, Deletion } from '#shared/wire/history.ts'
@@ -14,9 +15,9 @@ import { deletionWords } from './deletionMessages.ts'
 import './history.css'
 
 /** Deleted blocks form a run, and so do blocks that were only moved. */
-function runKind(change: BlockDifference | undefined): 'removed' | 'moved' | null {
-  if (change?.kind === 'removed') return 'removed'
-  return change?.kind === 'changed' && change.moved && change.before.text === change.after.text
+function runKind(change: BlockDifference): 'removed' | 'moved' | null {
+  if (change.kind === 'removed') return 'removed'
+  return change.kind === 'changed' && change.moved && change.before.text === change.after.text
     ? 'moved'
     : null
 }
@@ -25,14 +26,8 @@ function runKind(change: BlockDifference | undefined): 'removed' | 'moved' | nul
 export function adjacentChangeRuns(
   changes: readonly BlockDifference[],
 ): Map<BlockDifference, BlockDifference[]> {
-  const runs = new Map<BlockDifference, BlockDifference[]>()
-  let run: BlockDifference[] = []
-  for (const change of changes) {
-    const kind = runKind(change)
-    if (kind !== null && kind === runKind(run[0])) run.push(change)
-    else runs.set(change, (run = [change]))
-  }
-  return runs
+  const runs = splitRuns(changes, (next, last) => runKind(next) !== null && runKind(next) === runKind(last))
+  return new Map(runs.map((run) => [run[0], run]))
 }
 
 type ChangeFooterProps = {

@@ -11,20 +11,11 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { Button } from '../../ui/Button.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
-import type { PlanId } from '#shared/plan/ids.ts'
 import { formatVersionDay, formatClockTime, formatReason, formatWriters } from './versionLabels.ts'
 import { Deletions } from './Deletions.tsx'
 import { NameVersion } from './NameVersion.tsx'
 import { VersionView } from './VersionView.tsx'
 import './history.css'
-
-/** `rows` is null until loaded, and keeps the last list after an error. */
-type Versions = { rows: readonly VersionRow[] | null; error: unknown; reload: () => void }
-
-function useVersions(plan: PlanId): Versions {
-  const { data, error, mutate } = useServerData(`versions ${plan}`, () => fetchVersions(plan), POLLING)
-  return { rows: data ?? null, error: error ?? null, reload: () => void mutate() }
-}
 
 type VersionListProps = {
   rows: readonly VersionRow[]
@@ -73,7 +64,10 @@ export function HistoryPanel({ session, typed, editor, editable }: HistoryPanelP
   const me = useMe()
   const words = useMessages(historyWords)
   const common = useMessages(commonWords)
-  const { rows, error, reload } = useVersions(session.plan)
+  const versions = useServerData(`versions ${session.plan}`, () => fetchVersions(session.plan), POLLING)
+  // After an error, `rows` keeps the last list.
+  const { data: rows = null, error = null } = versions
+  const reload = (): void => void versions.mutate()
   const [selected, setSelected] = useState<VersionRow | null>(null)
   const [message, setMessage] = useState('')
   const panel = useRef<HTMLDivElement>(null)

@@ -1,3 +1,4 @@
+import { fromBase64 } from 'lib0/buffer'
 import type { SWRConfiguration } from 'swr'
 import * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
@@ -26,10 +27,7 @@ export const fetchVersions = (plan: PlanId): Promise<VersionRow[]> =>
 export async function openVersion(plan: PlanId, seq: number): Promise<Y.Doc> {
   const { state } = await call(versionApi.get, { params: { plan, seq } })
   const doc = new Y.Doc()
-  Y.applyUpdate(
-    doc,
-    Uint8Array.from(atob(state), (letter) => letter.charCodeAt(0)),
-  )
+  Y.applyUpdate(doc, fromBase64(state))
   return doc
 }
 
