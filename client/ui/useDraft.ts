@@ -1,6 +1,7 @@
 import { useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { hashOf } from '#shared/plan/lib/hash.ts'
 import type { EventId } from '#shared/plan/ids.ts'
+import { joinWords } from '../lib/joinWords.ts'
 import { newId } from '../lib/newId.ts'
 import type { FormDrafts } from '../sync/record/drafts.ts'
 import type { RecordDraft } from '../sync/record/recordStore.ts'
@@ -109,3 +110,11 @@ export function useDraft<T>(holder: DraftHolder | null, form: DraftForm<T>): For
     },
   }
 }
+
+/** The draft of a form that is one text. */
+export const useTextDraft = (
+  holder: DraftHolder | null,
+  name: string,
+  label: string,
+  initial = '',
+): FormDraft<string> => useDraft(holder, { name, label, initial, words: joinWords })

@@ -16,8 +16,7 @@ import { usePaged } from '../../ui/usePaged.tsx'
 import type { PlanProps } from '../adoption/steps.ts'
 import { consultationWords } from './messages.ts'
 import type { AcceptTarget } from '../../editor/comments/acceptSuggestion.ts'
-import { joinWords } from '../../lib/joinWords.ts'
-import { useDraft } from '../../ui/useDraft.ts'
+import { useTextDraft } from '../../ui/useDraft.ts'
 import { sendAnswer } from './sendAnswer.ts'
 import './consultation.css'
 
@@ -26,12 +25,7 @@ function useAnswerForm(target: AcceptTarget) {
   const words = useMessages(consultationWords)
   const { decisions } = useMessages(REPORT_WORDS)
   const [decision, setDecision] = useState<CommentDecision | null>(null)
-  const kept = useDraft(target.journal, {
-    name: 'bulk answer',
-    label: words.answerTitle,
-    initial: '',
-    words: joinWords,
-  })
+  const kept = useTextDraft(target.journal, 'bulk answer', words.answerTitle)
   const text = kept.value
   const [stale, setStale] = useState<readonly Thread[]>([])
   const needsReason = decision !== null && decision !== 'accepted'

@@ -1,9 +1,8 @@
 import { useMessages } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
-import { joinWords } from '../../lib/joinWords.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { Field } from '../../ui/Field.tsx'
-import { useDraft } from '../../ui/useDraft.ts'
+import { useTextDraft } from '../../ui/useDraft.ts'
 import { lastLookWords } from './messages.ts'
 import { LastLookRow } from './LastLookRow.tsx'
 
@@ -14,12 +13,7 @@ type Props = { journal: Journal; onTitle: (title: string) => void }
 /** Asks for the title of a plan that has none. */
 export function TitleRow({ journal, onTitle }: Props) {
   const words = useMessages(lastLookWords)
-  const kept = useDraft(journal, {
-    name: 'missing title',
-    label: words.untitled,
-    initial: '',
-    words: joinWords,
-  })
+  const kept = useTextDraft(journal, 'missing title', words.untitled)
   const title = kept.value
   const run = (): void => {
     if (title.trim() === '') return

@@ -12,7 +12,6 @@ import { stageWords } from '../../stage/messages.ts'
 import { voteFormWords } from '../messages/voteForm.ts'
 import { Consequence, Forecast } from '../Arithmetic.tsx'
 import { today } from '../../../lib/dates.ts'
-import { joinWords } from '../../../lib/joinWords.ts'
 import { sendStep } from '../sendStep.ts'
 import type { RoundDialogProps } from '../steps.ts'
 import { draftOfTally, heldOn, previewResult, tallyOfDraft, wordsOfTally } from '../tallyDraft.ts'
@@ -22,7 +21,7 @@ import { useMe } from '../../../ui/useMe.ts'
 import { FormDialog } from '../../../ui/Dialog.tsx'
 import { ErrorText } from '../../../ui/ErrorNote.tsx'
 import { Field } from '../../../ui/Field.tsx'
-import { useDraft } from '../../../ui/useDraft.ts'
+import { useDraft, useTextDraft } from '../../../ui/useDraft.ts'
 
 const reference = ({ id, fingerprint }: Round) => ({ round: id, fingerprint })
 
@@ -34,12 +33,7 @@ export function AnnounceDialog({ isProjected, ...props }: RoundDialogProps & { i
   const form = useMessages(voteFormWords)
   const steps = useMessages(stageWords).step
   const sentences = useMessages(refusals)
-  const kept = useDraft(props.session.journal, {
-    name: `announce ${round.id}`,
-    label: steps.announce,
-    initial: '',
-    words: joinWords,
-  })
+  const kept = useTextDraft(props.session.journal, `announce ${round.id}`, steps.announce)
   const note = kept.value
   const onClose = kept.closing(props.onClose)
   const [openedAt] = useState(Date.now)
@@ -173,12 +167,12 @@ export function WithdrawDialog(props: RoundDialogProps) {
   const me = useMe()
   const words = useMessages(ballotWords)
   const steps = useMessages(stageWords).step
-  const kept = useDraft(props.session.journal, {
-    name: `withdraw ${props.round.id}`,
-    label: steps.withdraw,
-    initial: words.usualReason,
-    words: joinWords,
-  })
+  const kept = useTextDraft(
+    props.session.journal,
+    `withdraw ${props.round.id}`,
+    steps.withdraw,
+    words.usualReason,
+  )
   const reason = kept.value
   const onClose = kept.closing(props.onClose)
   const run = () =>

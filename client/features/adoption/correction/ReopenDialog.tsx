@@ -1,8 +1,7 @@
 import { useMessages } from '../../../i18n/messages.ts'
 import { today } from '../../../lib/dates.ts'
-import { joinWords } from '../../../lib/joinWords.ts'
 import { FormDialog } from '../../../ui/Dialog.tsx'
-import { useDraft } from '../../../ui/useDraft.ts'
+import { useTextDraft } from '../../../ui/useDraft.ts'
 import { stageWords } from '../../stage/messages.ts'
 import { correctionWords } from '../messages/correction.ts'
 import type { PlanProps } from '../steps.ts'
@@ -12,7 +11,7 @@ import { ReasonField } from './ReasonField.tsx'
 export default function ReopenDialog({ session, onClose }: PlanProps & { onClose: () => void }) {
   const words = useMessages(correctionWords)
   const label = useMessages(stageWords).step.reopen
-  const kept = useDraft(session.journal, { name: 'reopen', label, initial: '', words: joinWords })
+  const kept = useTextDraft(session.journal, 'reopen', label)
   const reason = kept.value
   const close = kept.closing(onClose)
   const run = () => session.journal.submit({ kind: 'year-reopened', on: today(), reason }).then(close)
