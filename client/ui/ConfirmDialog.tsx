@@ -13,7 +13,7 @@ type ConfirmDialogProps = {
   /** False disables the confirm button. */
   isReady?: boolean
   /** If this rejects, the dialog stays open and shows the error. */
-  onConfirm: () => void | Promise<void>
+  onConfirm: () => unknown
   onClose: () => void
   /** Receives focus if the action removes the dialog's trigger. */
   focusAfter?: RefObject<HTMLElement | null> | undefined

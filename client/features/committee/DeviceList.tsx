@@ -49,9 +49,7 @@ export function DeviceList({ user, title }: { user: UserId; title: string }) {
                   title={words.signOutAsk(name)}
                   body={words.signOutBody}
                   focusAfter={heading}
-                  onConfirm={async () => {
-                    await change(call(deviceApi.signOut, { params: { user, device: id } }))
-                  }}
+                  onConfirm={() => change(call(deviceApi.signOut, { params: { user, device: id } }))}
                 />
               )}
             </li>

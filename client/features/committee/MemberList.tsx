@@ -72,9 +72,8 @@ function AccessFields({
   const common = useMessages(commonWords)
   const committee = useMessages(committeeWords)
   const [demotion, setDemotion] = useState<Role | null>(null)
-  const setRole = async (role: Role): Promise<void> => {
-    await change(call(memberApi.changeRole, { params: { user: member.id }, body: { role } }))
-  }
+  const setRole = (role: Role): Promise<unknown> =>
+    change(call(memberApi.changeRole, { params: { user: member.id }, body: { role } }))
   const hasJoined = member.joinedAt !== null
   const roles = hasJoined || member.role === 'chair' ? Role.options : ListedRole.options
   return (
@@ -149,9 +148,7 @@ export function MemberList({ members, withAllPlans, change, onError }: MemberLis
             title={words.narrowAsk}
             body={words.narrowBody}
             focusAfter={heading}
-            onConfirm={async () => {
-              await change(call(accessApi.setAllPlans, { body: { users: broad, allPlans: false } }))
-            }}
+            onConfirm={() => change(call(accessApi.setAllPlans, { body: { users: broad, allPlans: false } }))}
           />
         </div>
       )}

@@ -13,7 +13,7 @@ import { PAUSES } from '../../lib/pauses.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useRecord } from '../../sync/record/useRecord.ts'
 import { Button } from '../../ui/Button.tsx'
-import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
+import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { DateField } from '../../ui/DateField.tsx'
 import { Dialog, FormDialog } from '../../ui/Dialog.tsx'
@@ -101,7 +101,6 @@ function GroupMessage({ session, isNew, onEdit, onClose }: Props & { isNew: bool
   const { deadline } = consultation
   const [now] = useState(Date.now)
   const [isCopied, setCopied] = useState(false)
-  const [isEnding, setEnding] = useState(false)
   useEffect(() => {
     if (!isCopied || !isNew) return undefined
     const timer = setTimeout(onClose, PAUSES.closeAfterCopy)
@@ -137,22 +136,16 @@ function GroupMessage({ session, isNew, onEdit, onClose }: Props & { isNew: bool
             <Button variant={isOver ? 'primary' : 'secondary'} onClick={onEdit}>
               {words.changeDeadline}
             </Button>
-            <Button variant="quiet" onClick={() => setEnding(true)}>
-              {words.backToDraft}
-            </Button>
+            <ConfirmButton
+              variant="quiet"
+              action={words.backToDraft}
+              title={words.backToDraft}
+              body={words.backToDraftHint}
+              onConfirm={end}
+            />
           </div>
         )}
       </div>
-      {isEnding && (
-        <ConfirmDialog
-          title={words.backToDraft}
-          action={words.backToDraft}
-          onConfirm={end}
-          onClose={() => setEnding(false)}
-        >
-          {words.backToDraftHint}
-        </ConfirmDialog>
-      )}
     </Dialog>
   )
 }

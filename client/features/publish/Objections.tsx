@@ -117,9 +117,7 @@ export function Objections({ journal }: { journal: Journal }) {
               title={words.withdraw}
               body={`${words.withdrawBody} ${remainsBriefly}`}
               focusAfter={title}
-              onConfirm={async () => {
-                await journal.submit({ kind: 'erase', event: id })
-              }}
+              onConfirm={() => journal.submit({ kind: 'erase', event: id })}
             />
           )}
         </article>

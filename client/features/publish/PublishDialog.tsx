@@ -105,9 +105,7 @@ export default function PublishDialog({ session: { plan, journal }, round, ...pr
                 title={words.unpublish}
                 body={words.unpublishBody}
                 focusAfter={statusLine}
-                onConfirm={async () => {
-                  await journal.submit({ kind: 'unpublished' })
-                }}
+                onConfirm={() => journal.submit({ kind: 'unpublished' })}
               />
             )}
           </div>

@@ -17,9 +17,8 @@ export default function TemplatesDialog({ focusAfter, onClose }: Props) {
   const common = useMessages(commonWords)
   const { data: rows, error, isLoading, mutate } = useServerData('templates', () => call(templateApi.list))
   const popup = useRef<HTMLDivElement>(null)
-  const remove = async (template: string): Promise<void> => {
-    await call(templateApi.remove, { params: { template } }).finally(() => void mutate())
-  }
+  const remove = (template: string): Promise<unknown> =>
+    call(templateApi.remove, { params: { template } }).finally(() => void mutate())
   return (
     <Dialog
       ref={popup}
