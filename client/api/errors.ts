@@ -35,3 +35,8 @@ const RETRYABLE: ReadonlySet<RefusalCode> = new Set([
 
 /** Whether the same request may succeed later, so that queued work must be kept. */
 export const isRetryable = (code: RefusalCode): boolean => RETRYABLE.has(code)
+
+/** For the `catch` of a request whose subject may be gone already. */
+export function ignoreGone(cause: unknown): void {
+  if (!(cause instanceof ResponseError && cause.code === 'not-found')) throw cause
+}

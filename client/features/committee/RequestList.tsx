@@ -6,7 +6,7 @@ import {
   type NewcomerStanding,
 } from '#shared/wire/routes/joinRequests.ts'
 import { call } from '../../api/call.ts'
-import { ResponseError } from '../../api/errors.ts'
+import { ignoreGone } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -112,10 +112,8 @@ export default function RequestList({ requests, reload }: RequestListProps) {
           const body: RequestDecision = approve
             ? { approve, claim, signsInAs, standing: standingOf(row) }
             : { approve }
-          await call(joinRequestApi.decide, { params: { request: id }, body }).catch((cause: unknown) => {
-            // Withdrawn, or decided on another device.
-            if (!(cause instanceof ResponseError && cause.code === 'not-found')) throw cause
-          })
+          // It may have been withdrawn, or decided on another device.
+          await call(joinRequestApi.decide, { params: { request: id }, body }).catch(ignoreGone)
         }
       } finally {
         await reload()

@@ -3,7 +3,7 @@ import type { UserId } from '#shared/plan/ids.ts'
 import { inviteApi, type ListedInvite } from '#shared/wire/routes/invites.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { call } from '../../api/call.ts'
-import { ResponseError } from '../../api/errors.ts'
+import { ignoreGone } from '../../api/errors.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { RunAndRefetch } from '../../ui/change.ts'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
@@ -20,17 +20,13 @@ type RevokeDialogProps = {
   onClose: () => void
 }
 
-/** A second attempt finds the first one's steps done. */
-function ignoreGone(cause: unknown): void {
-  if (!(cause instanceof ResponseError && cause.code === 'not-found')) throw cause
-}
-
 /** Revokes a link, and removes the people whom the chair ticks among those who joined by it. */
 export function RevokeDialog({ invite, people, change, focusAfter, onClose }: RevokeDialogProps): ReactNode {
   const words = useMessages(peopleWords)
   const access = useMessages(accessWords)
   const [ticked, setTicked] = useState<readonly UserId[]>([])
   const isRevoked = invite.revokedAt !== undefined
+  // A second attempt finds the first one's steps done.
   const revoke = async (): Promise<void> => {
     if (!isRevoked) await call(inviteApi.revoke, { params: { invite: invite.id } }).catch(ignoreGone)
     for (const user of ticked) await call(memberApi.remove, { params: { user } }).catch(ignoreGone)
