@@ -10,7 +10,7 @@ import { useServerData } from '../../ui/useServerData.ts'
 import { Dialog } from '../../ui/Dialog.tsx'
 
 /** Creates a one-time link for signing in on another device. */
-export function DeviceDialog({ onClose }: { onClose: () => void }) {
+export default function DeviceDialog({ onClose }: { onClose: () => void }) {
   const words = useMessages(personWords)
   const common = useMessages(commonWords)
   const {

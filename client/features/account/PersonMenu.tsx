@@ -20,7 +20,7 @@ import { helpAddress, type HelpTopic } from '../../ui/helpTopics.ts'
 import { Menu, MenuGroup, MenuItem, MenuLink, MenuRadioGroup, MenuSeparator } from '../../ui/Menu.tsx'
 import './personMenu.css'
 
-const DeviceDialog = lazyDialog(async () => ({ default: (await import('./DeviceDialog.tsx')).DeviceDialog }))
+const DeviceDialog = lazyDialog(() => import('./DeviceDialog.tsx'))
 
 /** The manual's part for a page, by the first pattern that fits its path. Home gets the contents. */
 const PAGE_TOPICS: readonly [RegExp, HelpTopic][] = [

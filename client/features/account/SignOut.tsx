@@ -1,6 +1,4 @@
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 
 /** The sign-out dialog, loaded on demand. */
-export const SignOut = lazyDialog(async () => ({
-  default: (await import('./SignOutDialog.tsx')).SignOutDialog,
-}))
+export const SignOut = lazyDialog(() => import('./SignOutDialog.tsx'))

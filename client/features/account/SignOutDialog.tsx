@@ -31,7 +31,7 @@ async function countPerCommittee(id: UserId): Promise<UnsentCounts[][]> {
 }
 
 /** Confirms sign-out, warns about unsynced work and explains how to sign in again. */
-export function SignOutDialog({ who: { id, role }, onSignedOut, onClose }: SignOutDialogProps) {
+export default function SignOutDialog({ who: { id, role }, onSignedOut, onClose }: SignOutDialogProps) {
   const words = useMessages(commonWords)
   const sync = useMessages(syncWords)
   const held = useMessages(workWords)

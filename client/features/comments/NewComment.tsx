@@ -133,66 +133,64 @@ export function NewComment({ draftKey, commenting, text, rights, focus }: NewCom
   useEffect(() => {
     if (draft !== undefined && draft.audience === undefined) journal.keepDraft({ ...draft, audience })
   }, [journal, draft, audience])
-  if (draft?.anchor) {
-    if (isProjected) return <p className="soft">{words.projected}</p>
-    const { anchor } = draft
-    const suggestion = canSuggestOn(anchor) ? changedWording(draft) : undefined
-    const onMove = (next: Anchor): void => {
-      // A section takes no wording, so the wording joins the comment.
-      const lines = [suggestion, draft.text].filter(Boolean)
-      journal.keepDraft({ ...draft, anchor: next, text: lines.join('\n'), suggestion: undefined })
-      commenting.open(draftKey)
-    }
-    const part = groupTargetedAt(text, place)
-    return (
-      <section className="box padded comments-new" aria-label={words.newComment}>
-        <PlaceField {...{ commenting, text, anchor, place, onMove }} />
-        <CommentForm
-          journal={journal}
-          draftKey={draftKey}
-          audience={audience}
-          audienceChoice={
-            <AudienceChoice
-              role={rights.role}
-              stage={rights.stage}
-              value={audience}
-              onChange={(next) => journal.keepDraft({ ...draft, audience: next })}
-            />
-          }
-          label={words.yourWords}
-          send={words.send}
-          obstacle={rights.comment ? null : 'closed'}
-          canSend={suggestion !== undefined || draft.text.trim() !== ''}
-          onSend={(content) =>
-            commenting.open(
-              journal.propose({
-                kind: 'comment',
-                // A colleague may have renamed, changed or moved the section meanwhile.
-                anchor: (part && anchorOnPart(commenting.doc, part)) ?? anchor,
-                ...content,
-                ...audienceFields(audience),
-                ...(suggestion !== undefined && { suggestion, ...basedOn(commenting.doc, anchor) }),
-              }),
-              'focus',
-            )
-          }
-          onCancel={commenting.close}
-          focus={focus}
-        >
-          {canSuggestOn(anchor) && (
-            <SuggestionField
-              anchor={anchor}
-              value={draft.suggestion}
-              onChange={(wording) => {
-                journal.keepDraft({ ...draft, suggestion: wording })
-                // The second field may push the buttons off the screen.
-                if (draft.suggestion === undefined) commenting.reveal.set('scroll')
-              }}
-            />
-          )}
-        </CommentForm>
-      </section>
-    )
+  if (!draft?.anchor) return null
+  if (isProjected) return <p className="soft">{words.projected}</p>
+  const { anchor } = draft
+  const suggestion = canSuggestOn(anchor) ? changedWording(draft) : undefined
+  const onMove = (next: Anchor): void => {
+    // A section takes no wording, so the wording joins the comment.
+    const lines = [suggestion, draft.text].filter(Boolean)
+    journal.keepDraft({ ...draft, anchor: next, text: lines.join('\n'), suggestion: undefined })
+    commenting.open(draftKey)
   }
-  return null
+  const part = groupTargetedAt(text, place)
+  return (
+    <section className="box padded comments-new" aria-label={words.newComment}>
+      <PlaceField {...{ commenting, text, anchor, place, onMove }} />
+      <CommentForm
+        journal={journal}
+        draftKey={draftKey}
+        audience={audience}
+        audienceChoice={
+          <AudienceChoice
+            role={rights.role}
+            stage={rights.stage}
+            value={audience}
+            onChange={(next) => journal.keepDraft({ ...draft, audience: next })}
+          />
+        }
+        label={words.yourWords}
+        send={words.send}
+        obstacle={rights.comment ? null : 'closed'}
+        canSend={suggestion !== undefined || draft.text.trim() !== ''}
+        onSend={(content) =>
+          commenting.open(
+            journal.propose({
+              kind: 'comment',
+              // A colleague may have renamed, changed or moved the section meanwhile.
+              anchor: (part && anchorOnPart(commenting.doc, part)) ?? anchor,
+              ...content,
+              ...audienceFields(audience),
+              ...(suggestion !== undefined && { suggestion, ...basedOn(commenting.doc, anchor) }),
+            }),
+            'focus',
+          )
+        }
+        onCancel={commenting.close}
+        focus={focus}
+      >
+        {canSuggestOn(anchor) && (
+          <SuggestionField
+            anchor={anchor}
+            value={draft.suggestion}
+            onChange={(wording) => {
+              journal.keepDraft({ ...draft, suggestion: wording })
+              // The second field may push the buttons off the screen.
+              if (draft.suggestion === undefined) commenting.reveal.set('scroll')
+            }}
+          />
+        )}
+      </CommentForm>
+    </section>
+  )
 }

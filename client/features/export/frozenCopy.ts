@@ -28,7 +28,7 @@ async function loadFrozenCopy({ doc, plan }: PlanSession, expected: string): Pro
   return copy
 }
 
-type FrozenSource = Pick<ExportSource, 'frozen' | 'adoption'>
+export type FrozenSource = Pick<ExportSource, 'frozen' | 'adoption'>
 
 /** What print uses for a frozen plan. Only a verified copy gets the date and code. */
 export function frozenSource({ doc, journal }: PlanSession): FrozenSource {

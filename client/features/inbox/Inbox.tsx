@@ -5,7 +5,7 @@ import { mayCreatePlan } from '#shared/record/permissions.ts'
 import { COMMENT_KINDS } from '#shared/record/threads.ts'
 import type { InboxItem } from '#shared/wire/routes/inbox.ts'
 import { commonWords } from '../../i18n/common.ts'
-import { localeOf } from '../../i18n/language.ts'
+import { formatTime } from '../../i18n/dates.ts'
 import { messagesNow, useMessages } from '../../i18n/messages.ts'
 import { Slot } from '../../plugins/Slot.tsx'
 import type { Slots } from '../../plugins/types.ts'
@@ -59,13 +59,7 @@ function pathOf({ plan, task }: InboxItem): string {
 function describe({ task, authorName = '' }: InboxItem, words: typeof inboxWords.en): string {
   switch (task.kind) {
     case 'vote':
-      if (task.closesAt === null) return words.vote
-      return words.voteBy(
-        new Date(task.closesAt).toLocaleString(localeOf(), {
-          dateStyle: 'medium',
-          timeStyle: 'short',
-        }),
-      )
+      return task.closesAt === null ? words.vote : words.voteBy(formatTime(task.closesAt))
     case 'confirm-tally':
       return words.confirmTally
     case 'replace-teller':

@@ -2,6 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { use, useRef, useState } from 'react'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
 import { paperLang } from '#shared/plan/blocks/lang.ts'
+import type { ProofPlace } from '#shared/reading/proofreading/finding.ts'
 import { fixPlaces } from '../../editor/commands/fixPlaces.ts'
 import { setPlanTitle } from '../../editor/commands/title.ts'
 import { removeClutter } from '../../editor/paste/removeClutter.ts'
@@ -47,6 +48,9 @@ export type LastLookProps = {
   /** Called right after a fix, or its undo, has changed the text. */
   onEdited?: () => void
 }
+
+const replacing = (places: readonly ProofPlace[]) => (editor: Editor) =>
+  asOneUndo(editor, () => fixPlaces(editor, places))
 
 export default function LastLookList(props: LastLookProps) {
   const { session, editor, meeting, onGo, onPanel, onNextYear, onEdited } = props
@@ -186,12 +190,7 @@ export default function LastLookList(props: LastLookProps) {
         {splits && (
           <LastLookRow
             tone="warn"
-            action={fix(
-              words.join,
-              splits.block,
-              (own) => asOneUndo(own, () => fixPlaces(own, splits.places)),
-              words.joined,
-            )}
+            action={fix(words.join, splits.block, replacing(splits.places), words.joined)}
           >
             {words.splits(lastLookExcerpt(splits.quote.replace(/\s*\n\s*/gu, '↵')))}
           </LastLookRow>
@@ -209,12 +208,7 @@ export default function LastLookList(props: LastLookProps) {
         {signingDate && (
           <LastLookRow
             tone="warn"
-            action={fix(
-              words.useMeetingDate,
-              signingDate.block,
-              (own) => asOneUndo(own, () => fixPlaces(own, [signingDate])),
-              words.dated,
-            )}
+            action={fix(words.useMeetingDate, signingDate.block, replacing([signingDate]), words.dated)}
           >
             {words.signingDate(signingDate.text, formatScreenDate(date, language))}
           </LastLookRow>

@@ -12,11 +12,7 @@ import { templateWords } from './messages.ts'
 import type { ReuseProps } from './props.ts'
 import { savePlanAsTemplate } from './templates/savedTemplates.ts'
 
-export default function SaveTemplateDialog({
-  plan,
-
-  onClose,
-}: ReuseProps) {
+export default function SaveTemplateDialog({ plan, onClose }: ReuseProps) {
   const me = useMe()
   const words = useMessages(templateWords)
   const common = useMessages(commonWords)

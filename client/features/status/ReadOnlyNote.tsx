@@ -16,13 +16,9 @@ export function ReadOnlyNote({ role, stage, access }: ReadOnlyNoteProps) {
   if (isOutdated(access) || role === 'delegate') return null
   // Neither the role nor the stage is the reason while the text is being replaced.
   if (mayWrite(role, stage)) return null
-  const why = (): string => {
-    if (mayWrite(role, 'draft')) return words.readOnlyStage(common.stage[stage])
-    return words.readOnly(common.role[role])
-  }
   return (
     <p className="plan-banner" role="status">
-      {why()}
+      {mayWrite(role, 'draft') ? words.readOnlyStage(common.stage[stage]) : words.readOnly(common.role[role])}
     </p>
   )
 }

@@ -7,11 +7,10 @@ import { writeTree } from '#shared/text/merge/write.ts'
 import { ResponseError, NetworkError } from '../../../api/errors.ts'
 import { isChoiceSettled } from '../../../sync/merge/conflicts.ts'
 import { CHOSEN } from '../../../sync/merge/origins.ts'
-import type { SetAsideWork } from '../../../sync/planSession.ts'
+import type { CopyOwner, PlanSession, SetAsideWork } from '../../../sync/planSession.ts'
 import { openPlan } from '../../../sync/session/openPlan.ts'
 import { waitUntil } from '../../../lib/waitUntil.ts'
 import { docOf } from '../../../sync/yjs/updates.ts'
-import type { CopyOwner, PlanSession } from '../../../sync/planSession.ts'
 
 const TIMEOUT_MS = 30_000
 

@@ -88,7 +88,8 @@ const decisionDate = ({ method, date, opensAt, closesAt }: MotionDraft): string 
 
 /** 提交表决: who meets and how it decides, beside the last look. Records a meeting, or freezes the text for a vote. */
 export function SubmitDialog(props: Props) {
-  const { session, editor, members, earlier, isHeld = false, isInRoom = false, onAdopted, onClose } = props
+  const { members, earlier, reload, isHeld = false, isInRoom = false, onAdopted, onClose, ...links } = props
+  const { session } = links
   const { plan, journal, facts, doc } = session
   const me = useMe()
   const words = useMessages(voteFormWords)
@@ -176,23 +177,14 @@ export function SubmitDialog(props: Props) {
       <div className="motion compact meeting-fields">
         <div>
           <MotionQuestions {...fields} />
-          <RosterClaims claims={claims} reload={props.reload} />
-          <RollNotes {...fields} reload={props.reload} />
+          <RosterClaims claims={claims} reload={reload} />
+          <RollNotes {...fields} reload={reload} />
         </div>
         <section className="motion-look" aria-labelledby={lookTitle}>
           <h3 ref={lookHeading} id={lookTitle}>
             {words.lastLook}
           </h3>
-          <LastLook
-            session={session}
-            editor={editor}
-            meeting={name}
-            meetingDate={decisionDate(draft)}
-            onGo={props.onGo}
-            onPanel={props.onPanel}
-            onNextYear={props.onNextYear}
-            onEdited={seen.onEdited}
-          />
+          <LastLook {...links} meeting={name} meetingDate={decisionDate(draft)} onEdited={seen.onEdited} />
         </section>
         <div>
           <MotionFolds {...fields} />

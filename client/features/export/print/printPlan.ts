@@ -1,6 +1,5 @@
 import type * as Y from 'yjs'
 import { editionOf, printEdition } from '#shared/documents/export/edition.ts'
-import type { ExportSource } from '#shared/documents/export/exportPlan.ts'
 import {
   blocksToHtml,
   documentHtml,
@@ -15,9 +14,8 @@ import { type Masthead, mastheadOf } from '#shared/plan/blocks/masthead.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
 import { browserEnglish } from '../../../i18n/language.ts'
 import { shownFile } from '../../../ui/files/watchFileUrl.ts'
+import type { FrozenSource } from '../frozenCopy.ts'
 import { type PrintPage, paginate } from './paginate.ts'
-
-type PrintSource = Pick<ExportSource, 'frozen' | 'adoption'>
 
 const HOST_ID = 'print-copy'
 
@@ -58,7 +56,7 @@ const removePrintCopy = (): void => document.getElementById(HOST_ID)?.remove()
 /** The editor has loaded these URLs, so the browser lays the images out at once. */
 const withUrls = (html: string): string => withImageSources(html, (hash) => shownFile(hash)?.url)
 
-function buildPrintCopy(doc: Y.Doc, source: PrintSource): void {
+function buildPrintCopy(doc: Y.Doc, source: FrozenSource): void {
   const printed = printEdition(
     source.frozen?.document ?? renderDocument(doc),
     editionOf({ ...source, doc }),
@@ -108,7 +106,7 @@ function buildPrintCopy(doc: Y.Doc, source: PrintSource): void {
 let isPrinting = false
 
 /** Opens the browser's print dialog with the plan. */
-export function printPlan(doc: Y.Doc, masthead: Masthead = {}, source: PrintSource = {}): void {
+export function printPlan(doc: Y.Doc, masthead: Masthead, source: FrozenSource): void {
   mastheads.set(doc, masthead)
   buildPrintCopy(doc, source)
   isPrinting = true
@@ -123,7 +121,7 @@ export function printPlan(doc: Y.Doc, masthead: Masthead = {}, source: PrintSour
  * Makes Ctrl+P and the browser's menu print this plan, until the returned function is called. The copy is not
  * removed on `afterprint`, because a phone may still be rendering its preview then.
  */
-export function handleBrowserPrint(doc: Y.Doc, source: () => PrintSource = () => ({})): () => void {
+export function handleBrowserPrint(doc: Y.Doc, source: () => FrozenSource): () => void {
   const onBeforePrint = (): void => {
     if (!isPrinting) buildPrintCopy(doc, source())
   }

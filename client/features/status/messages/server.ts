@@ -34,7 +34,6 @@ export const serverWords = messages({
     behindRecord: (server) =>
       `伺服器認為今天是 ${server}，但紀錄裡已有更晚的日期。請把執行共擬的那部電腦的時間調準。`,
     differs: (server, device) => `伺服器的日期是 ${server}，這部裝置是 ${device}。請把不準的一邊調準。`,
-    unverified: (date) => `${date} 的資料仍已存了一份，標為「未通過檢查」。`,
     replaced:
       '伺服器的資料檔被別的程式取代或刪除了，已停止儲存。新的修改先留在這部裝置上。請馬上告訴管理伺服器的同事。',
     notDaily: '這部伺服器不自動備份，由管理員負責。',
