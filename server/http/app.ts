@@ -32,6 +32,7 @@ import { logged, operatorRoutes } from './routes/operators.ts'
 import { planRoutes } from './routes/plans.ts'
 import { publishingRoutes } from './routes/publishing.ts'
 import { recoveryRoutes } from './routes/recovery.ts'
+import { apiRouter } from './routes/router.ts'
 import { searchRoutes } from './routes/search.ts'
 import { serverRoutes } from './routes/server.ts'
 import { sessionRoutes } from './routes/session.ts'
@@ -123,11 +124,12 @@ export function makeApp(deps: Deps<ServerPlugin>, dist: string | null): Hono<Env
   })
 
   const guesses = new FailedAttemptLimiter(deps.now, deps.trustedProxies)
-  for (const routes of [...API, ...deps.plugins.flatMap((plugin) => plugin.routes ?? [])])
-    app.route('/api', routes(deps, guesses))
+  const api = apiRouter(deps)
+  for (const addRoutes of [...API, ...deps.plugins.flatMap((plugin) => plugin.routes ?? [])])
+    addRoutes(api.handle, deps, guesses)
+  app.route('/api', api.routes)
   app.route('/', publishingRoutes(deps))
-  for (const routes of deps.plugins.flatMap((plugin) => plugin.rootRoutes ?? []))
-    app.route('/', routes(deps, guesses))
+  for (const routes of deps.plugins.flatMap((plugin) => plugin.rootRoutes ?? [])) app.route('/', routes(deps))
   app.all('/api/*', (c) => errorResponse(c, 'not-found'))
 
   app.get('/sync/text/:plan', async (c) => {

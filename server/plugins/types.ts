@@ -10,6 +10,7 @@ import type { Download } from '../features/export/downloadTickets.ts'
 import type { Viewer } from '../features/export/viewer.ts'
 import type { EventPlugin } from '../features/plans/hookTypes.ts'
 import type { Listener, Tls } from '../http/listener.ts'
+import type { Handle } from '../http/routes/router.ts'
 import type { Config } from '../lib/config.ts'
 import type { FailedAttemptLimiter } from '../ops/limits/failedAttemptLimiter.ts'
 import type { ConnectPeers } from '../relay/peers.ts'
@@ -20,7 +21,7 @@ export type ServerPlugin = EventPlugin & {
   /** Mounted under /api. */
   routes?: readonly Routes[]
   /** Mounted at the root, for another protocol. They are not in the route table. */
-  rootRoutes?: readonly Routes[]
+  rootRoutes?: readonly ((deps: Deps<ServerPlugin>) => Hono)[]
   /** The paths that take only a token. A program that sends none is asked for it, and not for an Origin. */
   tokenPaths?: readonly string[]
   /** Of `gongni`, by name. It is given the whole list, which a plugin cannot import. */
@@ -41,7 +42,7 @@ export type ServerPlugin = EventPlugin & {
 }
 
 /** `guesses` counts the wrong secrets of all kinds of link together. */
-export type Routes = (deps: Deps<ServerPlugin>, guesses: FailedAttemptLimiter) => Hono
+export type Routes = (handle: Handle, deps: Deps<ServerPlugin>, guesses: FailedAttemptLimiter) => void
 
 export type CliCommand = {
   usage: string[]

@@ -1,13 +1,11 @@
-import type { Hono } from 'hono'
 import { accessApi } from '#shared/wire/routes/access.ts'
 import type { Deps } from '../../features/deps.ts'
 import { audienceOf, setAllPlans, setShared } from '../../features/plans/sharing.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** Who sees which plans. Changes reach open sockets at once (RULES H9). */
-export function accessRoutes(deps: Deps): Hono {
+export function accessRoutes(handle: Handle, deps: Deps): void {
   const { store, relay } = deps
-  const { routes, handle } = apiRouter(deps)
 
   handle(accessApi.audience, ({ plan }) => audienceOf(store, plan))
 
@@ -23,6 +21,4 @@ export function accessRoutes(deps: Deps): Hono {
     await setAllPlans(deps, by, await body())
     relay.refresh()
   })
-
-  return routes
 }

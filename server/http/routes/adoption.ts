@@ -1,4 +1,3 @@
-import type { Hono } from 'hono'
 import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { maySeeHistory, mayWrite } from '#shared/record/permissions.ts'
 import { adoptionApi } from '#shared/wire/routes/adoption.ts'
@@ -13,12 +12,11 @@ import { withReadQuota } from '../../ops/limits/readQuota.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** Frozen texts, seals and amendments. Votes are events of the record. */
-export function adoptionRoutes(deps: Deps): Hono {
+export function adoptionRoutes(handle: Handle, deps: Deps): void {
   const { store, relay, now } = deps
-  const { routes, handle } = apiRouter(deps)
 
   handle(adoptionApi.frozen, async ({ c, by, plan, query }) => {
     const { rounds } = await readRecordState(store, plan.id)
@@ -64,6 +62,4 @@ export function adoptionRoutes(deps: Deps): Hono {
     if (!created) c.status(200)
     return { plan: await planRow(deps, plan), created }
   })
-
-  return routes
 }

@@ -1,6 +1,5 @@
 import { ReadableStream } from 'node:stream/web'
 import type { HttpBindings } from '@hono/node-server'
-import type { Hono } from 'hono'
 import { mayExportArchive } from '#shared/record/permissions.ts'
 import { routeUrl } from '#shared/wire/route.ts'
 import { archiveApi } from '#shared/wire/routes/archive.ts'
@@ -14,7 +13,7 @@ import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
 import { RESPONSE_TIMEOUT_MS } from '../../ops/limits/responseSlot.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { attachment } from './attachment.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** Per user, for links and downloads together. */
 const REQUESTS_PER_MINUTE = 10
@@ -22,9 +21,8 @@ const REQUESTS_PER_MINUTE = 10
 const EXPIRED =
   '下载链接已失效，请回到委员会页面重新导出。\nThis download link has expired. Export the data again.\n'
 
-export function archiveRoutes(deps: Deps): Hono {
+export function archiveRoutes(handle: Handle, deps: Deps): void {
   const { store, now } = deps
-  const { routes, handle } = apiRouter(deps)
   const rate = new RateLimiter(REQUESTS_PER_MINUTE, now)
   const tickets = new DownloadTickets<{ session: string }>(store, 'archive')
   const downloads = new ArchiveDownloads(deps.ops.fault)
@@ -56,6 +54,4 @@ export function archiveRoutes(deps: Deps): Hono {
     outgoing?.setTimeout(RESPONSE_TIMEOUT_MS).once('close', () => archive.destroy())
     return c.body(ReadableStream.from(archive) as globalThis.ReadableStream)
   })
-
-  return routes
 }

@@ -1,14 +1,12 @@
-import type { Hono } from 'hono'
 import { erasureApi } from '#shared/wire/routes/erasure.ts'
 import type { Deps } from '../../features/deps.ts'
 import { anonymise, listFormerMembers } from '../../features/erasure/anonymise.ts'
 import { erasureNotices } from '../../features/erasure/notices.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** Anonymising, and what devices must forget. Content is erased by a plan's events. */
-export function erasureRoutes(deps: Deps): Hono {
+export function erasureRoutes(handle: Handle, deps: Deps): void {
   const { store, ops } = deps
-  const { routes, handle } = apiRouter(deps)
 
   handle(erasureApi.notices, ({ by, query }) => erasureNotices(store, by, query().after))
 
@@ -18,6 +16,4 @@ export function erasureRoutes(deps: Deps): Hono {
     await anonymise(deps, by, params().user)
     await store.maintenance.checkpoint().catch(ops.fault)
   })
-
-  return routes
 }

@@ -1,5 +1,4 @@
 import { setImmediate } from 'node:timers/promises'
-import type { Hono } from 'hono'
 import { z } from 'zod'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { isErasure } from '#shared/record/erasable.ts'
@@ -20,14 +19,13 @@ import { planScope } from '../../store/record/journal.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
 import { readJson, parseRequestPart } from './body.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 const PAGE_SIZE = 500
 
 /** A plan's journal. */
-export function eventRoutes(deps: Deps): Hono {
+export function eventRoutes(handle: Handle, deps: Deps): void {
   const { store, ops } = deps
-  const { routes, handle } = apiRouter(deps)
 
   const shownTo = async (by: Session, plan: PlanId, events: RawEvent[]): Promise<RawEvent[]> => {
     if (events.length === 0 || isInCircle(by, 'writers')) return events
@@ -83,6 +81,4 @@ export function eventRoutes(deps: Deps): Hono {
     const [shown = event] = await shownTo(by, plan.id, [event])
     return shown
   })
-
-  return routes
 }

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises'
-import type { Context, Hono } from 'hono'
+import type { Context } from 'hono'
 import {
   MAX_DEVICES,
   MAX_EXCHANGES_PER_MINUTE,
@@ -24,15 +24,14 @@ import { planScope } from '../../store/record/journal.ts'
 import { requireCaller, requirePathPlan } from './auth.ts'
 import { readChunks } from './body.ts'
 import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** An outdated page asks again at once, and would use up the rate limit that it needs after reloading. */
 const OUTDATED_PAUSE_MS = 2_000
 
 /** Sync over HTTP, for networks that block WebSockets (shared/wire/exchange.ts, RULES W16). */
-export function exchangeRoutes(deps: Deps): Hono {
+export function exchangeRoutes(handle: Handle, deps: Deps): void {
   const { store, relay, epoch, now } = deps
-  const { routes, handle } = apiRouter(deps)
   const rate = new RateLimiter(MAX_EXCHANGES_PER_MINUTE, now)
   const personRate = new RateLimiter(MAX_EXCHANGES_PER_MINUTE * MAX_DEVICES, now)
 
@@ -83,8 +82,6 @@ export function exchangeRoutes(deps: Deps): Hono {
       'content-type': BINARY,
     })
   })
-
-  return routes
 }
 
 function parseExchange(bytes: Uint8Array): Exchange {

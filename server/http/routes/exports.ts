@@ -1,5 +1,5 @@
 import { extname } from 'node:path'
-import type { Context, Hono } from 'hono'
+import type { Context } from 'hono'
 import type { ExportedFile } from '#shared/documents/export/exportPlan.ts'
 import { DownloadRequest } from '#shared/documents/export/formats.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
@@ -21,7 +21,7 @@ import type { DownloadedFile, ServerPlugin } from '../../plugins/types.ts'
 import type { Access } from '../../store/people/permissions.ts'
 import { attachment, EXPIRED } from './attachment.ts'
 import { parseRequestPart } from './body.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 const runJob = workerModule<typeof ExportJobs>(
   new URL('../../features/export/exportJob.ts', import.meta.url),
@@ -71,9 +71,8 @@ async function write(
 }
 
 /** Exports as plain downloads, for scripts and for in-app browsers that cannot save a blob. */
-export function exportRoutes(deps: Deps<ServerPlugin>): Hono {
+export function exportRoutes(handle: Handle, deps: Deps<ServerPlugin>): void {
   const { store, now } = deps
-  const { routes, handle } = apiRouter(deps)
   const rate = new RateLimiter(REQUESTS_PER_MINUTE, now)
   const tickets = new DownloadTickets<Download>(store, 'download')
 
@@ -115,6 +114,4 @@ export function exportRoutes(deps: Deps<ServerPlugin>): Hono {
     const download = await tickets.find(params().ticket, now())
     return download !== null && (await accessOf(download)) ? send(c, download) : c.text(EXPIRED, 404)
   })
-
-  return routes
 }

@@ -1,4 +1,3 @@
-import type { Hono } from 'hono'
 import {
   downloadName,
   FILE_MEDIA_TYPES,
@@ -19,7 +18,7 @@ import { nativeHash } from '../../store/files/files.ts'
 import { attachment } from './attachment.ts'
 import { readChunks } from './body.ts'
 import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** Charged for a link's row and index entry. */
 const LINK_BYTES = 256
@@ -35,9 +34,7 @@ function validateUpload(bytes: Uint8Array): PreparedFile {
 }
 
 /** A plan's images and attachments. */
-export function fileRoutes(deps: Deps): Hono {
-  const { routes, handle } = apiRouter(deps)
-
+export function fileRoutes(handle: Handle, deps: Deps): void {
   handle(fileApi.upload, async ({ c, by, plan }) => {
     requireDiskQuota(deps, by)
     const slot = acquireResponseSlot(deps, c, by.user, by.session, plan.id)
@@ -71,6 +68,4 @@ export function fileRoutes(deps: Deps): Hono {
       c.header('content-disposition', attachment(downloadName(name ?? '', file.type), file.type))
     return c.body(file.bytes, 200, { 'content-type': FILE_MEDIA_TYPES[file.type] })
   })
-
-  return routes
 }

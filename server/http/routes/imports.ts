@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { Context, Hono } from 'hono'
+import type { Context } from 'hono'
 import type { UserId } from '#shared/plan/ids.ts'
 import { importLimit } from '#shared/reading/inputs/importLimit.ts'
 import { importApi } from '#shared/wire/routes/imports.ts'
@@ -11,7 +11,7 @@ import { ApiError } from '../../lib/apiError.ts'
 import { KeyedMutex } from '../../lib/mutex.ts'
 import { readChunks } from './body.ts'
 import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** Hashes each chunk as it arrives, so that a large file never holds up the event loop. */
 async function readUpload(c: Context, limit: number): Promise<{ bytes: Uint8Array; hash: string }> {
@@ -24,8 +24,7 @@ async function readUpload(c: Context, limit: number): Promise<{ bytes: Uint8Arra
   return { bytes: Buffer.concat(chunks), hash: hash.digest('hex') }
 }
 
-export function importRoutes(deps: Deps): Hono {
-  const { routes, handle } = apiRouter(deps)
+export function importRoutes(handle: Handle, deps: Deps): void {
   /** A user's uploads are read one after another, which bounds their memory (RULES P7). */
   const uploads = new KeyedMutex<UserId>()
 
@@ -44,6 +43,4 @@ export function importRoutes(deps: Deps): Hono {
     if (!result.imported) c.status(200)
     return { plan: await planRow(deps, await requirePlan(deps.store, by, id)), ...result }
   })
-
-  return routes
 }

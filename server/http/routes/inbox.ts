@@ -1,4 +1,3 @@
-import type { Hono } from 'hono'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { tasksFor } from '#shared/record/inbox.ts'
 import { isAdopted, seesAllPlans } from '#shared/record/visibility.ts'
@@ -11,12 +10,11 @@ import { planTitleOf } from '../../features/plans/planRows.ts'
 import type { ServerPlugin } from '../../plugins/types.ts'
 import { planScope } from '../../store/record/journal.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** What waits for the caller, in the plans they see. */
-export function inboxRoutes(deps: Deps<ServerPlugin>): Hono {
+export function inboxRoutes(handle: Handle, deps: Deps<ServerPlugin>): void {
   const { store, now } = deps
-  const { routes, handle } = apiRouter(deps)
 
   const hasObjections = async (plan: PlanId): Promise<boolean> =>
     (await store.journal.all(planScope(plan), ['objection'])).length > 0
@@ -41,6 +39,4 @@ export function inboxRoutes(deps: Deps<ServerPlugin>): Hono {
       if ('author' in item.task) item.authorName = await store.members.nameOf(item.task.author)
     return page
   })
-
-  return routes
 }

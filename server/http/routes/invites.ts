@@ -1,15 +1,12 @@
-import type { Hono } from 'hono'
 import { inviteApi } from '#shared/wire/routes/invites.ts'
 import type { Deps } from '../../features/deps.ts'
 import { consultationToken, consultationUrl } from '../../features/people/consultationLink.ts'
 import { createInvite, revokeInvite } from '../../features/people/invitations.ts'
 import { listInvites } from '../../features/people/listInvites.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** Creating, listing and revoking invitations. Only a consultation's link can be shown again. */
-export function inviteRoutes(deps: Deps): Hono {
-  const { routes, handle } = apiRouter(deps)
-
+export function inviteRoutes(handle: Handle, deps: Deps): void {
   handle(inviteApi.list, ({ by }) => listInvites(deps.store, by.committee))
 
   handle(inviteApi.create, async ({ by, body }) => {
@@ -22,6 +19,4 @@ export function inviteRoutes(deps: Deps): Hono {
   }))
 
   handle(inviteApi.revoke, ({ by, params }) => revokeInvite(deps, by, params().invite))
-
-  return routes
 }

@@ -1,4 +1,4 @@
-import type { Context, Hono } from 'hono'
+import type { Context } from 'hono'
 import { joinApi } from '#shared/wire/routes/join.ts'
 import type { Deps } from '../../features/deps.ts'
 import { requireStaying, unlessMoving } from '../../features/move/departure.ts'
@@ -10,13 +10,12 @@ import { planTitleOf } from '../../features/plans/planRows.ts'
 import type { FailedAttemptLimiter } from '../../ops/limits/failedAttemptLimiter.ts'
 import type { Invite } from '../../store/people/invites.ts'
 import { sessionIn, sessionSecrets } from './auth.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 import { meOf, signIn } from './session.ts'
 
 /** Previewing and accepting an invitation, and confirming who did. */
-export function joinRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
+export function joinRoutes(handle: Handle, deps: Deps, guesses: FailedAttemptLimiter): void {
   const { store, now } = deps
-  const { routes, handle } = apiRouter(deps)
 
   const inviteOf = (c: Context, token: string): Promise<Invite> =>
     guesses.guard(c, async () => requireLink(await store.invites.find(token, now())))
@@ -65,6 +64,4 @@ export function joinRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
     await confirmClaims(deps, by, (await body()).users)
     deps.relay.refresh()
   })
-
-  return routes
 }

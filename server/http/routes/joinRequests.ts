@@ -1,4 +1,3 @@
-import type { Hono } from 'hono'
 import { MAX_JOIN_REQUESTS_PER_MINUTE } from '#shared/plan/validation/limits.ts'
 import { joinRequestApi, type JoinRequestRow } from '#shared/wire/routes/joinRequests.ts'
 import type { Deps } from '../../features/deps.ts'
@@ -13,13 +12,12 @@ import { ApiError } from '../../lib/apiError.ts'
 import { clientAddressResolver } from '../../lib/clientAddress.ts'
 import { addressKey, type FailedAttemptLimiter } from '../../ops/limits/failedAttemptLimiter.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 import { signIn } from './session.ts'
 
 /** Asking to be let in, and answering such requests. */
-export function joinRequestRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
+export function joinRequestRoutes(handle: Handle, deps: Deps, guesses: FailedAttemptLimiter): void {
   const { store, now } = deps
-  const { routes, handle } = apiRouter(deps)
   const rate = new RateLimiter(MAX_JOIN_REQUESTS_PER_MINUTE, now)
   const addressOf = clientAddressResolver(deps.trustedProxies ?? [])
 
@@ -81,6 +79,4 @@ export function joinRequestRoutes(deps: Deps, guesses: FailedAttemptLimiter): Ho
   handle(joinRequestApi.decide, async ({ by, params, body }) =>
     decideRequest(deps, by, params().request, await body()),
   )
-
-  return routes
 }

@@ -1,4 +1,4 @@
-import type { Context, Hono } from 'hono'
+import type { Context } from 'hono'
 import { MAX_LOGINS_PER_MINUTE } from '#shared/plan/validation/limits.ts'
 import type { LoginMade } from '#shared/wire/api.ts'
 import { loginApi } from '#shared/wire/routes/logins.ts'
@@ -15,13 +15,12 @@ import type { FailedAttemptLimiter } from '../../ops/limits/failedAttemptLimiter
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
 import type { LoginTarget } from '../../store/people/loginLinks.ts'
 import { browserSessions, sessionIn } from './auth.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 import { meOf, signIn } from './session.ts'
 
 /** One-time links that sign a member in on another device (RULES H6). */
-export function loginRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
+export function loginRoutes(handle: Handle, deps: Deps, guesses: FailedAttemptLimiter): void {
   const { store, relay, now } = deps
-  const { routes, handle } = apiRouter(deps)
   const rate = new RateLimiter(MAX_LOGINS_PER_MINUTE, now)
 
   const withUrl = ({ token, expires }: LoginLink): LoginMade => ({
@@ -66,6 +65,4 @@ export function loginRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
     if (here !== null) relay.endSession(here.session)
     return signIn(deps, c, secret ?? '')
   })
-
-  return routes
 }

@@ -1,4 +1,3 @@
-import type { Hono } from 'hono'
 import { lostApi, type LostInPlan } from '#shared/wire/routes/lost.ts'
 import type { Deps } from '../../features/deps.ts'
 import { listLost, reviewLost } from '../../features/lost/review.ts'
@@ -7,12 +6,11 @@ import { canSeePlan } from '../../features/plans/access.ts'
 import { planRow } from '../../features/plans/planRows.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** What devices hold and a restore took away. */
-export function lostRoutes(deps: Deps): Hono {
+export function lostRoutes(handle: Handle, deps: Deps): void {
   const { store, ops, epoch } = deps
-  const { routes, handle } = apiRouter(deps)
 
   handle(lostApi.offer, async ({ by, plan, body }) => {
     const storage = requireDiskQuota(deps, by)
@@ -42,6 +40,4 @@ export function lostRoutes(deps: Deps): Hono {
     const isVisible = (await store.plans.find(id)) !== null && (await canSeePlan(store, by, id))
     return { presence: isVisible ? ('visible' as const) : ('hidden' as const), epoch }
   })
-
-  return routes
 }

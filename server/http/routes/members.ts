@@ -1,4 +1,3 @@
-import type { Hono } from 'hono'
 import { circleOf } from '#shared/record/visibility.ts'
 import { peopleNamedTo } from '#shared/record/withholding.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
@@ -14,12 +13,11 @@ import { requireName } from '../../features/people/names.ts'
 import { renameCommittee, renameMember, withFormerNames } from '../../features/people/renaming.ts'
 import { programsIn } from '../../features/plans/planTokens.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** Members, roles and the roster of unclaimed names. Changes reach open sockets at once (RULES H3). */
-export function memberRoutes(deps: Deps): Hono {
+export function memberRoutes(handle: Handle, deps: Deps): void {
   const { store, relay } = deps
-  const { routes, handle } = apiRouter(deps)
 
   const disconnect = (sessions: readonly string[]): void => {
     for (const session of sessions) relay.endSession(session)
@@ -81,6 +79,4 @@ export function memberRoutes(deps: Deps): Hono {
     disconnect(ended)
     return entry
   })
-
-  return routes
 }

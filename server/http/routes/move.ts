@@ -1,4 +1,4 @@
-import type { Context, Hono } from 'hono'
+import type { Context } from 'hono'
 import { moveApi } from '#shared/wire/routes/move.ts'
 import type { Deps } from '../../features/deps.ts'
 import { sealArrivalLink } from '../../features/move/arrivalLinks.ts'
@@ -7,12 +7,11 @@ import { RECOVERY_LINK_MS } from '../../features/people/logins.ts'
 import { ApiError, malformed } from '../../lib/apiError.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { sessionSecrets } from './auth.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** Moving a committee to another server. The login routes there redeem its links. */
-export function moveRoutes(deps: Deps): Hono {
+export function moveRoutes(handle: Handle, deps: Deps): void {
   const { store, relay, now } = deps
-  const { routes, handle } = apiRouter(deps)
 
   const secretOf = async (c: Context, { session }: Session): Promise<string> => {
     for (const secret of sessionSecrets(deps, c))
@@ -37,6 +36,4 @@ export function moveRoutes(deps: Deps): Hono {
     const expires = now() + RECOVERY_LINK_MS
     return { link: `${move.to}/arrive#${sealArrivalLink(move, await secretOf(c, by), expires)}`, expires }
   })
-
-  return routes
 }

@@ -1,4 +1,3 @@
-import type { Hono } from 'hono'
 import { MAX_EXCHANGES_PER_MINUTE } from '#shared/plan/validation/limits.ts'
 import { operationsApi } from '#shared/wire/routes/operations.ts'
 import type { Deps } from '../../features/deps.ts'
@@ -8,11 +7,10 @@ import { requirePlan } from '../../features/plans/access.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** Changing a plan and waiting for changes, for programs. */
-export function operationRoutes(deps: Deps): Hono {
-  const { routes, handle } = apiRouter(deps)
+export function operationRoutes(handle: Handle, deps: Deps): void {
   const rate = new RateLimiter(MAX_EXCHANGES_PER_MINUTE, deps.now)
 
   handle(operationsApi.apply, async ({ by, plan, body }) => {
@@ -30,6 +28,4 @@ export function operationRoutes(deps: Deps): Hono {
     const signal = AbortSignal.any([timeUp.signal, c.req.raw.signal])
     return waitForChange(deps, by, plan.id, known, signal).finally(() => clearTimeout(timer))
   })
-
-  return routes
 }

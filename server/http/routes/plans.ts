@@ -1,4 +1,3 @@
-import type { Hono } from 'hono'
 import { withConflicts } from '#shared/record/conflicts.ts'
 import { nextStep } from '#shared/record/nextStep.ts'
 import { maySeeHistory, mayWrite } from '#shared/record/permissions.ts'
@@ -16,12 +15,11 @@ import { audienceOf } from '../../features/plans/sharing.ts'
 import { ApiError, refusedWith } from '../../lib/apiError.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** Listing, creating, reading and deleting plans. */
-export function planRoutes(deps: Deps): Hono {
+export function planRoutes(handle: Handle, deps: Deps): void {
   const { store, relay } = deps
-  const { routes, handle } = apiRouter(deps)
 
   handle(planApi.list, async ({ by, query }) =>
     planRows(deps, pageOf(await visiblePlans(store, by), query())),
@@ -106,6 +104,4 @@ export function planRoutes(deps: Deps): Hono {
     seq: plan.seq,
     findings: await loadFindings(store, by, plan),
   }))
-
-  return routes
 }

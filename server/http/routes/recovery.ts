@@ -1,5 +1,4 @@
 import { buffer } from 'node:stream/consumers'
-import type { Hono } from 'hono'
 import { type Decoder, readAny } from 'lib0/decoding'
 import { MAX_JSON_BYTES } from '#shared/plan/validation/limits.ts'
 import { MAX_RECOVERY_BYTES } from '#shared/wire/recoveryFile.ts'
@@ -12,7 +11,7 @@ import { ApiError, malformed } from '../../lib/apiError.ts'
 import type { FailedAttemptLimiter } from '../../ops/limits/failedAttemptLimiter.ts'
 import { runTextJob } from '../../store/text/texts.ts'
 import { readChunks, parseRequestPart } from './body.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 import { signIn } from './session.ts'
 
 /** A file takes about a dozen reads, whatever its size. */
@@ -44,9 +43,8 @@ function parseUpload(bytes: Uint8Array): RecoveryUpload {
 }
 
 /** Rebuilding a committee from its members' devices, and what those devices ask afterwards. */
-export function recoveryRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
+export function recoveryRoutes(handle: Handle, deps: Deps, guesses: FailedAttemptLimiter): void {
   const { store, now } = deps
-  const { routes, handle } = apiRouter(deps)
 
   // On the main thread, because an empty installation has nobody else to serve.
   handle(recoveryApi.recover, async ({ c }) => {
@@ -89,6 +87,4 @@ export function recoveryRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono 
     const snapshot = await runTextJob('extent', { plan: id, user }, () => store.texts.encoded(id, 1))
     return { epoch: deps.epoch, snapshot: Buffer.from(snapshot).toString('base64') }
   })
-
-  return routes
 }

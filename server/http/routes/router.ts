@@ -33,11 +33,11 @@ type Result<R extends Route> = R['response'] extends RawBody
     ? void
     : Parsed<R, 'response'> | Response
 
-type ApiRouter = {
-  routes: Hono
-  /** Serves a route of the table. The status is the route's first, unless the handler calls `c.status`. */
-  handle: <R extends Route>(route: R, handler: (request: ApiRequest<R>) => Promise<Result<R>>) => void
-}
+/** Serves a route of the table. The status is the route's first, unless the handler calls `c.status`. */
+export type Handle = <R extends Route>(
+  route: R,
+  handler: (request: ApiRequest<R>) => Promise<Result<R>>,
+) => void
 
 /** The plan is checked before the role, so that a hidden plan is always 'not-found'. */
 async function authorize(
@@ -52,9 +52,9 @@ async function authorize(
   return { by, plan }
 }
 
-export function apiRouter(deps: Deps): ApiRouter {
+export function apiRouter(deps: Deps): { routes: Hono; handle: Handle } {
   const routes = new Hono()
-  const handle: ApiRouter['handle'] = (route, handler) => {
+  const handle: Handle = (route, handler) => {
     const { params, query, body } = route
     routes.on(route.method, route.path, async (c) => {
       const request = {

@@ -1,5 +1,4 @@
 import { setImmediate } from 'node:timers/promises'
-import type { Hono } from 'hono'
 import { findMatches, parseQuery } from '#shared/record/search/match.ts'
 import { searchApi, type SearchResults } from '#shared/wire/routes/search.ts'
 import type { Deps } from '../../features/deps.ts'
@@ -7,10 +6,9 @@ import { visiblePlans } from '../../features/plans/access.ts'
 import { SearchCache } from '../../features/plans/searchCache.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { withReadQuota } from '../../ops/limits/readQuota.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
-export function searchRoutes(deps: Deps): Hono {
-  const { routes, handle } = apiRouter(deps)
+export function searchRoutes(handle: Handle, deps: Deps): void {
   const cache = new SearchCache(deps.store)
 
   handle(searchApi.find, async ({ by, body }) => {
@@ -35,6 +33,4 @@ export function searchRoutes(deps: Deps): Hono {
     }
     return results
   })
-
-  return routes
 }

@@ -1,4 +1,3 @@
-import type { Hono } from 'hono'
 import { mayInvite } from '#shared/record/permissions.ts'
 import { serverApi } from '#shared/wire/routes/server.ts'
 import type { Deps } from '../../features/deps.ts'
@@ -6,12 +5,11 @@ import { commonDestination } from '../../features/move/departure.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { isLocalRequest } from '../../lib/clientAddress.ts'
 import { browserSessions } from './auth.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** The server's identity, clock and backups. */
-export function serverRoutes(deps: Deps): Hono {
+export function serverRoutes(handle: Handle, deps: Deps): void {
   const { clock, backups } = deps.ops
-  const { routes, handle } = apiRouter(deps)
 
   // Public, because a clock that is far ahead signs everybody out. Only a member's device is a witness.
   handle(serverApi.status, async ({ c, query }) => {
@@ -41,6 +39,4 @@ export function serverRoutes(deps: Deps): Hono {
     if (deps.openSettings === undefined || !isLocalRequest(c)) throw new ApiError('not-found')
     await deps.openSettings()
   })
-
-  return routes
 }

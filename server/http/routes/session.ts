@@ -1,4 +1,4 @@
-import type { Context, Hono } from 'hono'
+import type { Context } from 'hono'
 import { stampPublicKey } from '#shared/documents/review/stampKeys.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import type { Account, Me } from '#shared/wire/api.ts'
@@ -12,7 +12,7 @@ import { ApiError } from '../../lib/apiError.ts'
 import { isLocalRequest } from '../../lib/clientAddress.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { browserSessions, lacksOwnCookie, sessionForPlan, setSessionCookies } from './auth.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 export const accountOf = async (
   { store }: Deps,
@@ -56,9 +56,8 @@ export async function signIn(deps: Deps, c: Context, secret: string): Promise<Me
 }
 
 /** The caller's session, and signed-in devices. */
-export function sessionRoutes(deps: Deps): Hono {
+export function sessionRoutes(handle: Handle, deps: Deps): void {
   const { store, relay } = deps
-  const { routes, handle } = apiRouter(deps)
 
   handle(sessionApi.me, async ({ c, by, query }) => {
     const { plan, committee } = query()
@@ -101,6 +100,4 @@ export function sessionRoutes(deps: Deps): Hono {
     await signOutDevice(deps, by, user, device)
     relay.endSession(device)
   })
-
-  return routes
 }

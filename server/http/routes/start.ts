@@ -1,4 +1,4 @@
-import type { Context, Hono } from 'hono'
+import type { Context } from 'hono'
 import { restoreApi } from '#shared/wire/routes/restore.ts'
 import { startApi } from '#shared/wire/routes/start.ts'
 import type { Deps } from '../../features/deps.ts'
@@ -7,13 +7,12 @@ import { requireName } from '../../features/people/names.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { isLocalRequest } from '../../lib/clientAddress.ts'
 import type { FailedAttemptLimiter } from '../../ops/limits/failedAttemptLimiter.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 import { signIn } from './session.ts'
 
 /** What the chair's one-time link opens: founding the committee, or restoring a backup. */
-export function startRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
+export function startRoutes(handle: Handle, deps: Deps, guesses: FailedAttemptLimiter): void {
   const { committees } = deps.store
-  const { routes, handle } = apiRouter(deps)
 
   const requireLink = (c: Context, token: string): Promise<void> =>
     guesses.guard(c, () => requireStartLink(deps.store, token))
@@ -56,6 +55,4 @@ export function startRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
     const names = { committee: requireName(committee, 'committee'), chair: requireName(chair, 'chair') }
     return signIn(deps, c, await guesses.guard(c, () => redeemStartLink(deps, token, names)))
   })
-
-  return routes
 }

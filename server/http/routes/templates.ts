@@ -1,4 +1,3 @@
-import type { Hono } from 'hono'
 import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
 import { templateApi, type TemplateRow } from '#shared/wire/routes/templates.ts'
 import type { Deps } from '../../features/deps.ts'
@@ -15,7 +14,7 @@ import { withReadQuota } from '../../ops/limits/readQuota.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import type { Template } from '../../store/templates/templates.ts'
 import { requireDiskQuota } from '../../features/plans/diskQuota.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** Arrays and objects in a template. A paragraph has about four, and a table's cell seven. */
 export const MAX_CONTAINERS = 200_000
@@ -25,9 +24,8 @@ function templateRow(by: Session, template: Template): TemplateRow {
   return { id, name, createdAt, shared: template.shared === 1, mayDelete: mayDeleteTemplate(by, template) }
 }
 
-export function templateRoutes(deps: Deps): Hono {
+export function templateRoutes(handle: Handle, deps: Deps): void {
   const { templates } = deps.store
-  const { routes, handle } = apiRouter(deps)
 
   handle(templateApi.list, async ({ by }) => {
     const parent = await deps.store.federations.parentOf(by.committee)
@@ -72,6 +70,4 @@ export function templateRoutes(deps: Deps): Hono {
   )
 
   handle(templateApi.remove, ({ by, params }) => deleteTemplate(deps, by, params().template))
-
-  return routes
 }

@@ -1,14 +1,11 @@
-import type { Hono } from 'hono'
 import { tokenApi } from '#shared/wire/routes/tokens.ts'
 import type { Deps } from '../../features/deps.ts'
 import { createPlanToken, revokePlanToken } from '../../features/plans/planTokens.ts'
 import { tokenSession } from '../../store/people/tokenSession.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** Listing, creating and revoking a plan's API tokens. */
-export function tokenRoutes(deps: Deps): Hono {
-  const { routes, handle } = apiRouter(deps)
-
+export function tokenRoutes(handle: Handle, deps: Deps): void {
   handle(tokenApi.list, async ({ plan }) => ({
     url: deps.url(),
     tokens: await deps.store.apiTokens.listFor(plan.id),
@@ -21,6 +18,4 @@ export function tokenRoutes(deps: Deps): Hono {
     await revokePlanToken(deps, by, plan.id, tokenId)
     deps.relay.endSession(tokenSession(tokenId))
   })
-
-  return routes
 }

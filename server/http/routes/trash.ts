@@ -1,14 +1,11 @@
-import type { Hono } from 'hono'
 import { trashApi, type TrashRow } from '#shared/wire/routes/trash.ts'
 import type { Deps } from '../../features/deps.ts'
 import { eraseInTrash, listErasable, purgePlan } from '../../features/erasure/trash.ts'
 import { planRow } from '../../features/plans/planRows.ts'
 import { listTrash, restorePlan } from '../../features/plans/trash.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
-export function trashRoutes(deps: Deps): Hono {
-  const { routes, handle } = apiRouter(deps)
-
+export function trashRoutes(handle: Handle, deps: Deps): void {
   handle(trashApi.list, async ({ by }) => {
     const rows: TrashRow[] = []
     for (const plan of await listTrash(deps.store, by))
@@ -31,6 +28,4 @@ export function trashRoutes(deps: Deps): Hono {
     await purgePlan(deps, by, params().id)
     await overwrite()
   })
-
-  return routes
 }

@@ -1,4 +1,3 @@
-import type { Hono } from 'hono'
 import { recoverFileKey } from '#shared/documents/review/stampKeys.ts'
 import { MAX_VERSIONS_PER_MINUTE } from '#shared/plan/validation/limits.ts'
 import { versionApi } from '#shared/wire/routes/versions.ts'
@@ -11,12 +10,11 @@ import { ApiError } from '../../lib/apiError.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
 import { withReadQuota } from '../../ops/limits/readQuota.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
-import { apiRouter } from './router.ts'
+import type { Handle } from './router.ts'
 
 /** A plan's version history (RULES W15). Restoring a version is an ordinary edit by the client. */
-export function versionRoutes(deps: Deps): Hono {
+export function versionRoutes(handle: Handle, deps: Deps): void {
   const { store, now } = deps
-  const { routes, handle } = apiRouter(deps)
   const rate = new RateLimiter(MAX_VERSIONS_PER_MINUTE, now)
 
   handle(versionApi.list, ({ plan }) => listVersions(store, plan.id))
@@ -49,6 +47,4 @@ export function versionRoutes(deps: Deps): Hono {
     const seq = await saveVersion(deps, by, plan.id, await body())
     return requireVersion(store, plan.id, seq)
   })
-
-  return routes
 }

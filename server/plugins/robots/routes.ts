@@ -1,4 +1,3 @@
-import type { Hono } from 'hono'
 import { type Reminder, reminderApi } from '#shared/plugins/robots/routes.ts'
 import type { Deps } from '../../features/deps.ts'
 import { compose } from './compose.ts'
@@ -7,15 +6,14 @@ import { isWithinPeriod, momentsOf } from './moments.ts'
 import { serviceOf } from './services.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
-import { apiRouter } from '../../http/routes/router.ts'
+import type { Handle } from '../../http/routes/router.ts'
 
 /** Per committee. 钉钉 blocks a robot for ten minutes after more than 20 messages in one. */
 const TESTS_PER_MINUTE = 4
 
 /** Messages for the group chat, and the robot that posts them. */
-export function reminderRoutes(deps: Deps): Hono {
+export function reminderRoutes(handle: Handle, deps: Deps): void {
   const { store, now } = deps
-  const { routes, handle } = apiRouter(deps)
   const tests = new RateLimiter(TESTS_PER_MINUTE, now)
 
   handle(reminderApi.list, async ({ by: { committee }, query }) => {
@@ -51,6 +49,4 @@ export function reminderRoutes(deps: Deps): Hono {
   )
 
   handle(reminderApi.remove, ({ by }) => removeRobot(deps, by))
-
-  return routes
 }

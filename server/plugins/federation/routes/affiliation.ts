@@ -1,4 +1,4 @@
-import type { Context, Hono } from 'hono'
+import type { Context } from 'hono'
 import { affiliationApi } from '#shared/plugins/federation/routes/affiliation.ts'
 import type { Deps } from '../../../features/deps.ts'
 import { endAffiliation, foundAffiliate, inviteCommittees, joinFederation } from '../affiliation.ts'
@@ -9,12 +9,11 @@ import { requireName } from '../../../features/people/names.ts'
 import { ApiError } from '../../../lib/apiError.ts'
 import type { FailedAttemptLimiter } from '../../../ops/limits/failedAttemptLimiter.ts'
 import { browserSessions } from '../../../http/routes/auth.ts'
-import { apiRouter } from '../../../http/routes/router.ts'
+import type { Handle } from '../../../http/routes/router.ts'
 import { accountOf, meOf, signIn } from '../../../http/routes/session.ts'
 
-export function affiliationRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
+export function affiliationRoutes(handle: Handle, deps: Deps, guesses: FailedAttemptLimiter): void {
   const { store, now } = deps
-  const { routes, handle } = apiRouter(deps)
 
   const requireInvite = (c: Context, token: string) =>
     guesses.guard(c, async () => requireLink(await store.federationInvites.find(token, now())))
@@ -76,6 +75,4 @@ export function affiliationRoutes(deps: Deps, guesses: FailedAttemptLimiter): Ho
     // The comment of a return goes with it (RULES J5).
     await deps.store.maintenance.checkpoint().catch(deps.ops.fault)
   })
-
-  return routes
 }

@@ -1,4 +1,3 @@
-import type { Hono } from 'hono'
 import { MEDIA_TYPES } from '#shared/documents/export/formats.ts'
 import { FILE_MEDIA_TYPES, isImageType } from '#shared/plan/files/file.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'
@@ -19,7 +18,7 @@ import { ApiError } from '../../../lib/apiError.ts'
 import { RateLimiter } from '../../../ops/limits/rateLimiter.ts'
 import { acquireResponseSlot } from '../../../ops/limits/responseSlot.ts'
 import type { Session } from '../../../store/people/sessions.ts'
-import { apiRouter } from '../../../http/routes/router.ts'
+import type { Handle } from '../../../http/routes/router.ts'
 
 /** Per user, for overviews, scores and downloads together. */
 const REQUESTS_PER_MINUTE = 40
@@ -29,9 +28,8 @@ const EXPIRED =
 
 type Download = { by: Pick<Session, 'session' | 'committee'>; request: FileRequest }
 
-export function federationRoutes(deps: Deps): Hono {
+export function federationRoutes(handle: Handle, deps: Deps): void {
   const { store } = deps
-  const { routes, handle } = apiRouter(deps)
   const rate = new RateLimiter(REQUESTS_PER_MINUTE, deps.now)
   const tickets = new DownloadTickets<Download>(store, 'federation')
 
@@ -114,6 +112,4 @@ export function federationRoutes(deps: Deps): Hono {
       throw error
     }
   })
-
-  return routes
 }

@@ -1,4 +1,3 @@
-import type { Hono } from 'hono'
 import type { CommitteeId } from '#shared/plan/ids.ts'
 import { MAX_LOGINS_PER_MINUTE } from '#shared/plan/validation/limits.ts'
 import { CERTIFICATE_TYPE, httpsApi } from '#shared/plugins/office/routes.ts'
@@ -10,13 +9,12 @@ import type { FailedAttemptLimiter } from '../../../ops/limits/failedAttemptLimi
 import { RateLimiter } from '../../../ops/limits/rateLimiter.ts'
 import { SessionTransfers } from './moves.ts'
 import { isOnLanHttps, sessionSecrets, setSessionCookies } from '../../../http/routes/auth.ts'
-import { apiRouter } from '../../../http/routes/router.ts'
+import type { Handle } from '../../../http/routes/router.ts'
 import { meOf } from '../../../http/routes/session.ts'
 
 /** https on the LAN: its certificate authority, and the move from the http address. */
-export function httpsRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
+export function httpsRoutes(handle: Handle, deps: Deps, guesses: FailedAttemptLimiter): void {
   const { store, relay, https, now } = deps
-  const { routes, handle } = apiRouter(deps)
   const moves = new SessionTransfers(now)
   const rate = new RateLimiter(MAX_LOGINS_PER_MINUTE, now)
   const clientOf = clientAddressResolver(deps.trustedProxies ?? [])
@@ -73,6 +71,4 @@ export function httpsRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
     )
     return meOf(deps, c, first)
   })
-
-  return routes
 }

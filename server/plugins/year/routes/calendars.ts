@@ -1,4 +1,4 @@
-import type { Context, Hono } from 'hono'
+import type { Context } from 'hono'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { routeUrl } from '#shared/wire/route.ts'
 import { calendarApi } from '#shared/plugins/year/routes/calendars.ts'
@@ -14,7 +14,7 @@ import { acquireResponseSlot } from '../../../ops/limits/responseSlot.ts'
 import type { Feed, FeedScope } from '../../../store/people/calendarFeeds.ts'
 import type { Session } from '../../../store/people/sessions.ts'
 import type { PlanRecord } from '../../../store/text/plans.ts'
-import { apiRouter } from '../../../http/routes/router.ts'
+import type { Handle } from '../../../http/routes/router.ts'
 
 /** Per owner. A 304 does not count. */
 const DOWNLOADS_PER_MINUTE = 30
@@ -22,9 +22,8 @@ const DOWNLOADS_PER_MINUTE = 30
 type Target = { by: Session; plan?: PlanRecord }
 
 /** Calendar subscriptions and their feeds. */
-export function calendarRoutes(deps: Deps): Hono {
+export function calendarRoutes(handle: Handle, deps: Deps): void {
   const { store } = deps
-  const { routes, handle } = apiRouter(deps)
   const rate = new RateLimiter(DOWNLOADS_PER_MINUTE, deps.now)
   const tickets = new DownloadTickets<{ session: string; plan: PlanId | null }>(store, 'calendar')
 
@@ -80,6 +79,4 @@ export function calendarRoutes(deps: Deps): Hono {
     c.header('content-disposition', attachment('calendar.ics', 'ics'))
     return send(c, { ...by, plan: ticket.plan })
   })
-
-  return routes
 }

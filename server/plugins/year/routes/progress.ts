@@ -1,4 +1,3 @@
-import type { Hono } from 'hono'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { isYearOpen } from '#shared/record/progress.ts'
 import { progressApi } from '#shared/plugins/year/routes/progress.ts'
@@ -9,12 +8,11 @@ import { isTracked, loadBaseline } from '../progress/loadProgress.ts'
 import { ApiError } from '../../../lib/apiError.ts'
 import { withReadQuota } from '../../../ops/limits/readQuota.ts'
 import { acquireResponseSlot } from '../../../ops/limits/responseSlot.ts'
-import { apiRouter } from '../../../http/routes/router.ts'
+import type { Handle } from '../../../http/routes/router.ts'
 
 /** Baselines. Reports are events of the record. */
-export function progressRoutes(deps: Deps): Hono {
+export function progressRoutes(handle: Handle, deps: Deps): void {
   const { store } = deps
-  const { routes, handle } = apiRouter(deps)
 
   handle(progressApi.open, async ({ by }) => {
     const open: PlanId[] = []
@@ -36,6 +34,4 @@ export function progressRoutes(deps: Deps): Hono {
     acquireResponseSlot(deps, c, by.user, by.session, plan.id)
     return baseline
   })
-
-  return routes
 }
