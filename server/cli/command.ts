@@ -97,12 +97,8 @@ async function open({ data, databaseUrl }: Location): Promise<Store> {
 
 /** Opens or creates the store while `work` runs. Servers may be running on it. */
 export async function withNewData<T>(location: Location, work: (store: Store) => Promise<T>): Promise<T> {
-  const store = await open(location)
-  try {
-    return await work(store)
-  } finally {
-    await store.maintenance.close()
-  }
+  await using store = await open(location)
+  return await work(store)
 }
 
 /** The same for data that must exist. */

@@ -5,12 +5,12 @@ import { backupOwner, type MissingFile } from '#shared/wire/restore.ts'
 import { keepWithdrawn } from '../features/recovery/keepWithdrawn.ts'
 import { errorMessage } from '../lib/errors.ts'
 import { bilingual, tr } from '../lib/locale.ts'
-import { hasCommittees } from '../store/backup/copy.ts'
 import { isUnverified, listDailies } from '../store/backup/dailyList.ts'
 import { findBackups } from '../store/backup/findBackups.ts'
 import { InvalidBackup, restoreBackup, type RestoreSteps } from '../store/backup/restore.ts'
 import { restorePostgresBackup, UnconfirmedRestore } from '../store/backup/restorePostgres.ts'
 import { connectDatabase } from '../store/open.ts'
+import { Committees } from '../store/people/committees.ts'
 import { createDataFolder, lockExclusive } from '../store/sqlite/folderLock.ts'
 import { command, prepareData, CliError, cliError } from './command.ts'
 import { confirmRestore, describeMissing } from './confirmRestore.ts'
@@ -63,12 +63,8 @@ async function requireFolder(file: string, missing: readonly MissingFile[]): Pro
 
 /** A new folder is how a backup is tried out, which must not replace the data in PostgreSQL. */
 async function refuseTrial(url: string, folder: string): Promise<void> {
-  const db = await connectDatabase(url, { asItIs: true })
-  try {
-    if ((await db.maintenance.schemaVersion()) === 0 || !(await hasCommittees(db))) return
-  } finally {
-    await db.maintenance.close()
-  }
+  await using db = await connectDatabase(url, { asItIs: true })
+  if ((await db.maintenance.schemaVersion()) === 0 || !(await new Committees(db).exist())) return
   throw cliError(
     `已设置 DATABASE_URL，恢复会替换 PostgreSQL 里的数据。要恢复到 ${folder}，请去掉 DATABASE_URL；要替换，请用 --data 指出已有的数据文件夹。`,
     `DATABASE_URL is set, so this would replace the data in PostgreSQL. To restore into ${folder}, unset it. To replace the data, give --data a folder that exists.`,

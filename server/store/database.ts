@@ -10,8 +10,8 @@ export type QueryResult<Row> = { rows: Row[]; changes: number }
  */
 export type LockScope = { committee: CommitteeId } | { plans: readonly PlanId[] }
 
-/** What the repositories need from a database engine. test/contract specifies it. */
-export type Database = {
+/** What the repositories need from a database engine. test/contract specifies it. Disposing of it closes it. */
+export type Database = AsyncDisposable & {
   readonly engine: 'sqlite' | 'postgres'
   /** The data folder or URL, for opening another connection. */
   readonly location: string

@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { Mutex } from '../lib/mutex.ts'
+import type { Maintenance } from './database.ts'
 
 /** A transaction, a savepoint, or the root outside both. */
 export class TransactionScope {
@@ -11,6 +12,7 @@ export class TransactionScope {
 
 /** Tracks the scope of each async context, so that callers pass no transaction handle. */
 export abstract class ScopedDatabase {
+  abstract readonly maintenance: Maintenance
   protected readonly root = new TransactionScope()
   private readonly context = new AsyncLocalStorage<TransactionScope>()
 
@@ -22,6 +24,10 @@ export abstract class ScopedDatabase {
     const scope = this.scope()
     if (scope === this.root) callback()
     else scope.afterCommit.push(callback)
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.maintenance.close()
   }
 
   protected scope(): TransactionScope {

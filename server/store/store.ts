@@ -41,6 +41,7 @@ import type { Verification } from './verify/types.ts'
 /** All repositories over one database. See docs/develop/server.md. */
 export class Store extends Repository {
   readonly maintenance = this.db.maintenance
+  readonly [Symbol.asyncDispose] = this.maintenance.close
   readonly meta = new InstallationMeta(this.db)
   readonly committees = new Committees(this.db)
   readonly federationInvites = new FederationInvites(this.db)

@@ -38,18 +38,14 @@ export async function exportArchive(
   { location, ...header }: ExportRequest,
   openOutput: () => Writable,
 ): Promise<void> {
-  const db = await connectDatabase(location)
-  try {
-    const schema = await db.maintenance.schemaVersion()
-    const stampSecret = await new InstallationMeta(db).stampSecret(header.committee)
-    await db.readTransaction(async () =>
-      pipeline(
-        encodeArchive({ schema, ...header, stampSecret }, exportedPages(db, header.committee)),
-        createGzip(),
-        openOutput(),
-      ),
-    )
-  } finally {
-    await db.maintenance.close()
-  }
+  await using db = await connectDatabase(location)
+  const schema = await db.maintenance.schemaVersion()
+  const stampSecret = await new InstallationMeta(db).stampSecret(header.committee)
+  await db.readTransaction(async () =>
+    pipeline(
+      encodeArchive({ schema, ...header, stampSecret }, exportedPages(db, header.committee)),
+      createGzip(),
+      openOutput(),
+    ),
+  )
 }

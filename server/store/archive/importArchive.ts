@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtempDisposable } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream'
@@ -65,14 +65,9 @@ export async function withStaged<T, S extends StagedCommittee>(
   stage: (staging: Database) => Promise<S>,
   use: (staging: Database, staged: S) => Promise<T>,
 ): Promise<T> {
-  const folder = await mkdtemp(join(tmpdir(), 'gongni-import-'))
-  const staging = openDatabase(folder)
-  try {
-    return await use(staging, await stage(staging).catch(asArchiveError))
-  } finally {
-    await staging.maintenance.close()
-    await rm(folder, { recursive: true })
-  }
+  await using folder = await mkdtempDisposable(join(tmpdir(), 'gongni-import-'))
+  await using staging = openDatabase(folder.path)
+  return await use(staging, await stage(staging).catch(asArchiveError))
 }
 
 /** Verifies an archive in a temporary database, then adds it to the store at `location` in one transaction. */

@@ -108,20 +108,16 @@ export async function postgresBytes(db: Database): Promise<number> {
 
 /** Writes the same kind of file from PostgreSQL, in the schema that the database has. */
 export async function writePostgresBackup(url: string, file: string): Promise<void> {
-  const db = await connectDatabase(url, { asItIs: true })
-  try {
-    // An unused database has nothing to keep, and is set up.
-    if ((await db.maintenance.schemaVersion()) === 0) await (await connectDatabase(url)).maintenance.close()
-    const schema = await db.maintenance.schemaVersion()
-    requireKnownSchema(schema)
-    using staging = stagingIn(dirname(file))
-    // The staged database and the backup exist side by side.
-    requireRoom(dirname(file), 2 * (await postgresBytes(db)))
-    await copyDatabase(db, new SqliteDatabase(new SqliteConnection(staging.path, undefined, schema)))
-    await writeNamedBackup(staging.path, file)
-  } finally {
-    await db.maintenance.close()
-  }
+  await using db = await connectDatabase(url, { asItIs: true })
+  // An unused database has nothing to keep, and is set up.
+  if ((await db.maintenance.schemaVersion()) === 0) await (await connectDatabase(url)).maintenance.close()
+  const schema = await db.maintenance.schemaVersion()
+  requireKnownSchema(schema)
+  using staging = stagingIn(dirname(file))
+  // The staged database and the backup exist side by side.
+  requireRoom(dirname(file), 2 * (await postgresBytes(db)))
+  await copyDatabase(db, new SqliteDatabase(new SqliteConnection(staging.path, undefined, schema)))
+  await writeNamedBackup(staging.path, file)
 }
 
 /** Notes the time of a manual backup, for the age that the chair sees. */

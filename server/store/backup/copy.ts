@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto'
 import { tr } from '../../lib/locale.ts'
 import type { Database } from '../database.ts'
 import { connectDatabase } from '../open.ts'
+import { Committees } from '../people/committees.ts'
 import { prepareBulk } from '../prepare.ts'
 import { deferForeignKeys, readPages, type SqlRow, type TableShape, untyped } from './readPages.ts'
 
@@ -72,11 +73,8 @@ export async function requireNoRelays(target: Database): Promise<void> {
     throw new Error(tr('目标数据库正在使用，请先停止服务器', 'the target is in use; stop its relays first'))
 }
 
-export const hasCommittees = async (db: Database): Promise<boolean> =>
-  (await db.query.selectFrom('committees').select('id').limit(1).execute()).length > 0
-
 async function requireUnused(target: Database): Promise<void> {
-  if (await hasCommittees(target))
+  if (await new Committees(target).exist())
     throw new Error(
       tr(
         '目标数据库里已有委员会，请使用空数据库',
@@ -125,10 +123,6 @@ export const copyDatabase = (source: Database, target: Database): Promise<Copied
     .finally(target.maintenance.close)
 
 export async function copyInstallation(from: string, to: string): Promise<CopiedTable[]> {
-  const source = await connectDatabase(from)
-  try {
-    return await copyDatabase(source, await connectDatabase(to))
-  } finally {
-    await source.maintenance.close()
-  }
+  await using source = await connectDatabase(from)
+  return await copyDatabase(source, await connectDatabase(to))
 }

@@ -43,23 +43,19 @@ export type StagedBackup = BackupComparison & {
 
 /** With their plans' titles, and the names that reports give them. */
 async function describeMissing(staging: string, links: readonly Link[]): Promise<MissingFile[]> {
-  const store = openStore(staging)
+  await using store = openStore(staging)
   const missing: MissingFile[] = []
-  try {
-    for (const [plan, own] of Map.groupBy(links, (link) => link.plan)) {
-      const title = await store.texts.read(plan, undefined, (doc) => {
-        const { front, blocks } = blocksOfDoc(doc)
-        return planName(front, blocks)
-      })
-      const items = erasableItems(knownEvents(await store.journal.outlines(planScope(plan))))
-      const { files } = erasableContentOf([...items.values()].flatMap(({ versions }) => versions))
-      const names = new Map(files.map(({ hash, name }) => [hash, name]))
-      missing.push(...own.map(({ hash }) => ({ hash, plan, title, name: names.get(hash) ?? null })))
-    }
-    return missing
-  } finally {
-    await store.maintenance.close()
+  for (const [plan, own] of Map.groupBy(links, (link) => link.plan)) {
+    const title = await store.texts.read(plan, undefined, (doc) => {
+      const { front, blocks } = blocksOfDoc(doc)
+      return planName(front, blocks)
+    })
+    const items = erasableItems(knownEvents(await store.journal.outlines(planScope(plan))))
+    const { files } = erasableContentOf([...items.values()].flatMap(({ versions }) => versions))
+    const names = new Map(files.map(({ hash, name }) => [hash, name]))
+    missing.push(...own.map(({ hash }) => ({ hash, plan, title, name: names.get(hash) ?? null })))
   }
+  return missing
 }
 
 /** Copies a backup into `staging`; completes, migrates and verifies it there; and compares it with the current data. */
@@ -115,16 +111,14 @@ export async function beginNewEpoch(
   at: number,
   amend: RestoreSteps['amend'],
 ): Promise<void> {
-  const store = openStore(staging)
-  try {
+  {
+    await using store = openStore(staging)
     await store.meta.beginEpoch()
     await store.robots.skipEverythingBefore(at)
     // Earlier versions made the key at the first adoption, so their backups may lack it.
     if (staged.signingKey !== null) await store.meta.initSigningKey(staged.signingKey)
     await amend(store, staged)
     await store.maintenance.checkpoint()
-  } finally {
-    await store.maintenance.close()
   }
   if (staged.damage === null && staged.withdrawals.length > 0) rewrite(databaseFile(staging))
   syncFile(databaseFile(staging))

@@ -3,10 +3,11 @@ import { tmpdir } from 'node:os'
 import { errorMessage } from '../../lib/errors.ts'
 import type { Database } from '../database.ts'
 import { connectDatabase, openDatabase } from '../open.ts'
+import { Committees } from '../people/committees.ts'
 import { databaseFile } from '../sqlite/connection.ts'
 import { createDataFolder } from '../sqlite/folderLock.ts'
 import { postgresBytes } from './backup.ts'
-import { copyDatabase, copyTables, hasCommittees, requireNoRelays } from './copy.ts'
+import { copyDatabase, copyTables, requireNoRelays } from './copy.ts'
 import { renameWithRetry, requireRoom, syncDirectory } from './disk.ts'
 import { beginNewEpoch, type Restored, type RestoreSteps, stageBackup } from './restore.ts'
 import { stagingIn } from './staging.ts'
@@ -23,13 +24,9 @@ export class UnconfirmedRestore extends Error {
 
 /** Unlike a backup, the copy is not verified: damage may be why a backup is restored. */
 async function copyPresent(url: string, folder: string): Promise<void> {
-  const db = await connectDatabase(url, { asItIs: true })
-  try {
-    requireRoom(folder, await postgresBytes(db))
-    await copyDatabase(db, openDatabase(folder))
-  } finally {
-    await db.maintenance.close()
-  }
+  await using db = await connectDatabase(url, { asItIs: true })
+  requireRoom(folder, await postgresBytes(db))
+  await copyDatabase(db, openDatabase(folder))
 }
 
 /** Runs in the transaction, whose lock keeps other writers out from the first copy to the commit. Returns the aside. */
@@ -42,7 +39,7 @@ async function replace(
 ): Promise<string | null> {
   // The checks and the operator's answer take their time.
   await db.execute('SET LOCAL idle_in_transaction_session_timeout = 0', [])
-  const hasData = await hasCommittees(db)
+  const hasData = await new Committees(db).exist()
   if (hasData) createDataFolder(data)
   using present = stagingIn(hasData ? data : tmpdir())
   using staging = stagingIn(hasData ? data : tmpdir())
@@ -70,7 +67,7 @@ export async function restorePostgresBackup(
   at: number,
   steps: RestoreSteps,
 ): Promise<Restored> {
-  const db = await connectDatabase(url)
+  await using db = await connectDatabase(url)
   let aside: string | null | undefined
   try {
     await requireNoRelays(db)
@@ -78,7 +75,5 @@ export async function restorePostgresBackup(
     return { aside, lateError: null }
   } catch (cause) {
     throw aside === undefined ? cause : new UnconfirmedRestore(aside, cause)
-  } finally {
-    await db.maintenance.close()
   }
 }
