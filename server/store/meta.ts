@@ -98,12 +98,12 @@ export class InstallationMeta extends Repository {
     return this.set(`stamp-secret ${committee}`, secret)
   }
 
-  private async get(key: Tables['meta']['key']): Promise<string | null> {
+  async get(key: Tables['meta']['key']): Promise<string | null> {
     const row = await this.query.selectFrom('meta').select('value').where('key', '=', key).executeTakeFirst()
     return row?.value ?? null
   }
 
-  private async set(key: Tables['meta']['key'], value: string): Promise<void> {
+  async set(key: Tables['meta']['key'], value: string): Promise<void> {
     await this.query
       .insertInto('meta')
       .values({ key, value })

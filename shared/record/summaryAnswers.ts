@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { SummaryKind } from '#shared/plan/blocks/summaryRef.ts'
-import { mayReport } from './progress.ts'
+import { checkWriter } from './progress.ts'
 import { Key, MAX_TITLE_LENGTH } from './progress/events.ts'
 import type { Subject } from './subject.ts'
 
@@ -73,10 +73,7 @@ export const summaryAnswers: Subject<Record<SummaryKind, SummaryAnswers>, typeof
         ],
         versionOf: ({ summary }) => `answers ${summary}`,
       },
-      decide({ stage }, { role }) {
-        if (stage === 'closed') return 'year-closed'
-        return mayReport(role, stage) ? null : 'not-allowed'
-      },
+      decide: (state, event) => checkWriter(state, event),
     },
   },
   reduce(state, { body }) {

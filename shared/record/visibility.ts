@@ -1,6 +1,5 @@
 import type { EventId, UserId } from '#shared/plan/ids.ts'
-import { mayWrite } from './permissions.ts'
-import { defaultAudience } from './permissions.ts'
+import { defaultAudience, mayWrite } from './permissions.ts'
 import { Circle, type Role, type Stage, type ThreadAudience } from './roles.ts'
 import type { BodyOf, PlanState } from './subject.ts'
 

@@ -32,8 +32,6 @@ import { participantsOf } from '../plans/sharing.ts'
 import { append, commonRecord, type Stamper, withErasures } from './mergeRecords.ts'
 import { type Copy, fromBase64 } from './readRecoveryFile.ts'
 
-// Makes one text from the devices' copies of it.
-
 function docOf(...texts: (string | undefined)[]): Y.Doc {
   const doc = new Y.Doc()
   applyAll(

@@ -26,16 +26,8 @@ function lastOfSlots(
   versions: readonly StoredVersion[],
   slotFor: (version: StoredVersion) => string | null,
 ): StoredVersion[] {
-  const slots = new Set<string>()
-  return versions
-    .toReversed()
-    .filter((version) => {
-      const slot = slotFor(version)
-      const isFree = slot === null || !slots.has(slot)
-      if (slot !== null) slots.add(slot)
-      return isFree
-    })
-    .toReversed()
+  const last = new Map(versions.map((version) => [slotFor(version), version]))
+  return versions.filter((version) => slotFor(version) === null || last.get(slotFor(version)) === version)
 }
 
 /**

@@ -12,6 +12,9 @@ type NewInvite = Pick<InviteRow, 'role' | 'plan' | 'maxUses'> & { days: number }
 /** A consultation's link. Its secret is derived from its id, so that it can be shown again. */
 type ConsultationLink = { id: InviteId; token: string; plan: PlanId; expires: number; maxUses: number }
 
+type NewLink = Omit<ConsultationLink, 'plan'> & Pick<InviteRow, 'role' | 'plan'> & { consultation?: 1 }
+type Creator = Pick<Session, 'committee' | 'user'>
+
 /** An invitation that is neither expired nor revoked. */
 export type Invite = Pick<InviteRow, 'id' | 'role' | 'plan' | 'allPlans' | 'maxUses'> & {
   committee: CommitteeId
@@ -37,43 +40,15 @@ export class Invites extends Repository {
   ): Promise<{ invite: InviteRow; token: string }> {
     const token = randomId()
     const terms = { id: InviteId.parse(randomId()), role, plan, expires: at + days * DAY_MS }
-    await this.query
-      .insertInto('invites')
-      .values({
-        ...terms,
-        hash: hashSecret(token),
-        committee: by.committee,
-        created_by: by.user,
-        created_at: at,
-        max_uses: maxUses,
-        all_plans: 0,
-      })
-      .execute()
+    await this.insert(by, { ...terms, token, maxUses }, at)
     return {
       invite: { ...terms, allPlans: false, createdBy: by.name, createdAt: at, uses: 0, maxUses },
       token,
     }
   }
 
-  async createForConsultation(
-    by: Pick<Session, 'committee' | 'user'>,
-    { token, maxUses, ...terms }: ConsultationLink,
-    at: number,
-  ): Promise<void> {
-    await this.query
-      .insertInto('invites')
-      .values({
-        ...terms,
-        hash: hashSecret(token),
-        committee: by.committee,
-        role: 'delegate',
-        created_by: by.user,
-        created_at: at,
-        max_uses: maxUses,
-        all_plans: 0,
-        consultation: 1,
-      })
-      .execute()
+  createForConsultation(by: Creator, link: ConsultationLink, at: number): Promise<void> {
+    return this.insert(by, { ...link, role: 'delegate', consultation: 1 }, at)
   }
 
   /** The running consultation's link, unless it was revoked or used up. */
@@ -181,5 +156,13 @@ export class Invites extends Repository {
       .where('revoked_at', 'is', null)
       .executeTakeFirstOrThrow()
     return numUpdatedRows === 1n
+  }
+
+  private async insert(by: Creator, { token, maxUses, ...terms }: NewLink, at: number): Promise<void> {
+    const origin = { committee: by.committee, created_by: by.user, created_at: at }
+    await this.query
+      .insertInto('invites')
+      .values({ ...terms, ...origin, hash: hashSecret(token), max_uses: maxUses, all_plans: 0 })
+      .execute()
   }
 }

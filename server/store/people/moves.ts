@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { CommitteeId } from '#shared/plan/ids.ts'
+import { InstallationMeta } from '../meta.ts'
 import { Repository } from '../repository.ts'
 import type { Tables } from '../tables.ts'
 
@@ -22,13 +23,11 @@ type Side = 'departure' | 'arrival'
 
 /** Planned moves to another server (RULES O10). They are rows of `meta`, so every copy of the data has them. */
 export class ServerMoves extends Repository {
+  private readonly meta = new InstallationMeta(this.db)
+
   async find(side: Side, committee: CommitteeId): Promise<ServerMove | null> {
-    const row = await this.query
-      .selectFrom('meta')
-      .select('value')
-      .where('key', '=', `${side}:${committee}`)
-      .executeTakeFirst()
-    return row === undefined ? null : ServerMove.parse(JSON.parse(row.value))
+    const value = await this.meta.get(`${side}:${committee}`)
+    return value === null ? null : ServerMove.parse(JSON.parse(value))
   }
 
   async list(side: Side): Promise<ServerMove[]> {
@@ -37,13 +36,8 @@ export class ServerMoves extends Repository {
     return rows.map(({ value }) => ServerMove.parse(JSON.parse(value)))
   }
 
-  async save(side: Side, move: ServerMove): Promise<void> {
-    const value = JSON.stringify(move)
-    await this.query
-      .insertInto('meta')
-      .values({ key: `${side}:${move.committee}`, value })
-      .onConflict((conflict) => conflict.column('key').doUpdateSet({ value }))
-      .execute()
+  save(side: Side, move: ServerMove): Promise<void> {
+    return this.meta.set(`${side}:${move.committee}`, JSON.stringify(move))
   }
 
   async removeDeparture(committee: CommitteeId): Promise<void> {

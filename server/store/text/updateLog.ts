@@ -24,8 +24,10 @@ export abstract class UpdateLog extends Repository {
   )
 
   private readonly bodies = this.rangeReader('body')
-  private readonly authors = this.rangeReader('author')
-  private readonly times = this.rangeReader('at')
+  /** The author of each update in (after, upto], in order. */
+  readonly authorsOf = this.rangeReader('author')
+  /** The time of each update in (after, upto], in order. */
+  readonly timesOf = this.rangeReader('at')
 
   /** The latest log position, or 0. */
   async head(plan: PlanId): Promise<number> {
@@ -72,23 +74,13 @@ export abstract class UpdateLog extends Repository {
     return (await this.bodies(plan, after, upto)).filter((body) => body instanceof Uint8Array)
   }
 
-  /** The author of each update in (after, upto], in order. */
-  authorsOf(plan: PlanId, after: number, upto: number): Promise<UserId[]> {
-    return this.authors(plan, after, upto)
-  }
-
-  /** The time of each update in (after, upto], in order. */
-  timesOf(plan: PlanId, after: number, upto: number): Promise<number[]> {
-    return this.times(plan, after, upto)
-  }
-
   /** The distinct authors in (after, upto]. */
   async writers(plan: PlanId, after: number, upto: number): Promise<UserId[]> {
-    return [...new Set(await this.authors(plan, after, upto))].toSorted()
+    return [...new Set(await this.authorsOf(plan, after, upto))].toSorted()
   }
 
   async timeOf(plan: PlanId, seq: number): Promise<number | null> {
-    return (await this.times(plan, seq - 1, seq))[0] ?? null
+    return (await this.timesOf(plan, seq - 1, seq))[0] ?? null
   }
 
   protected async readHead(plan: PlanId): Promise<Pointer> {
