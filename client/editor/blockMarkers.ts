@@ -1,8 +1,9 @@
 import { type Editor, Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
-import { Plugin, PluginKey, Selection } from '@tiptap/pm/state'
+import { PluginKey, Selection } from '@tiptap/pm/state'
 import { Decoration, DecorationSet } from '@tiptap/pm/view'
 import type { BlockId } from '#shared/plan/ids.ts'
+import { pluginExtension } from './pluginExtension.ts'
 
 /** A chip at the end of a block, shown while the block contains `quote`. It is redrawn when `label` changes. */
 export type BlockMarker = { block: BlockId; label: string; quote?: string; create: () => HTMLElement }
@@ -66,24 +67,17 @@ export function blockMarkers(name: string): {
         ),
       )
     },
-    extension: Extension.create({
-      name,
-      addProseMirrorPlugins: () => [
-        new Plugin<State>({
-          key,
-          state: {
-            init: () => null,
-            apply: (transaction, state) => {
-              const markers = transaction.getMeta(key) as Markers | undefined
-              if (markers !== undefined) return decorate(transaction.doc, markers)
-              return state !== null && transaction.docChanged
-                ? decorate(transaction.doc, state.markers)
-                : state
-            },
-          },
-          props: { decorations: (state) => key.getState(state)?.decorations },
-        }),
-      ],
-    }),
+    extension: pluginExtension<State>(name, () => ({
+      key,
+      state: {
+        init: () => null,
+        apply: (transaction, state) => {
+          const markers = transaction.getMeta(key) as Markers | undefined
+          if (markers !== undefined) return decorate(transaction.doc, markers)
+          return state !== null && transaction.docChanged ? decorate(transaction.doc, state.markers) : state
+        },
+      },
+      props: { decorations: (state) => key.getState(state)?.decorations },
+    })),
   }
 }

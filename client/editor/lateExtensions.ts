@@ -1,13 +1,11 @@
-import { type Editor, Extension, type Extensions } from '@tiptap/core'
-import { Plugin, PluginKey } from '@tiptap/pm/state'
+import type { Editor, Extensions } from '@tiptap/core'
+import { PluginKey } from '@tiptap/pm/state'
+import { pluginExtension } from './pluginExtension.ts'
 
 const key = new PluginKey('lateExtensions')
 
 /** Marks where in the list of extensions those that load later belong. */
-export const LateExtensions = Extension.create({
-  name: 'lateExtensions',
-  addProseMirrorPlugins: () => [new Plugin({ key })],
-})
+export const LateExtensions = pluginExtension('lateExtensions', () => ({ key }))
 
 /**
  * Puts the extensions' plugins in the place of `LateExtensions`, if the editor has it. It

@@ -1,5 +1,4 @@
-import { Extension } from '@tiptap/core'
-import { Plugin, type Selection, TextSelection } from '@tiptap/pm/state'
+import { type Selection, TextSelection } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
 import { toHexString } from 'lib0/buffer'
 import { fingerprint, StandardIrreducible32 } from 'lib0/hash/rabin'
@@ -10,6 +9,7 @@ import { dataUrl } from '#shared/plan/files/dataUrl.ts'
 import { runsText } from '#shared/reading/render/walk.ts'
 import { shownFile } from '../../ui/files/watchFileUrl.ts'
 import { renderSelection } from './renderSelection.ts'
+import { pluginExtension } from '../pluginExtension.ts'
 
 /** Holds the editor's own HTML, without numbers, which a paste into Gongni uses instead of the visible HTML. */
 const SOURCE = 'data-gongni-source'
@@ -84,31 +84,26 @@ function isInNumberedBlock(view: EditorView): boolean {
 }
 
 /** Copies what the page shows, numbers and month headings included, and pastes it back without doubling them. */
-export const CopyAsShown = Extension.create({
-  name: 'copyAsShown',
-  addProseMirrorPlugins: () => [
-    new Plugin({
-      view: (view) => {
-        const onCopy = (event: ClipboardEvent): void => {
-          const selection = view.hasFocus() && view.editable ? null : pageSelection(view)
-          if (selection !== null) writeClipboard(view, selection, event)
-        }
-        document.addEventListener('copy', onCopy, true)
-        return { destroy: () => document.removeEventListener('copy', onCopy, true) }
+export const CopyAsShown = pluginExtension('copyAsShown', () => ({
+  view: (view) => {
+    const onCopy = (event: ClipboardEvent): void => {
+      const selection = view.hasFocus() && view.editable ? null : pageSelection(view)
+      if (selection !== null) writeClipboard(view, selection, event)
+    }
+    document.addEventListener('copy', onCopy, true)
+    return { destroy: () => document.removeEventListener('copy', onCopy, true) }
+  },
+  props: {
+    handleDOMEvents: {
+      copy: (view, event) => event.defaultPrevented || writeClipboard(view, view.state.selection, event),
+      cut: (view, event) => {
+        if (!view.editable || !writeClipboard(view, view.state.selection, event)) return false
+        view.dispatch(view.state.tr.deleteSelection().scrollIntoView().setMeta('uiEvent', 'cut'))
+        return true
       },
-      props: {
-        handleDOMEvents: {
-          copy: (view, event) => event.defaultPrevented || writeClipboard(view, view.state.selection, event),
-          cut: (view, event) => {
-            if (!view.editable || !writeClipboard(view, view.state.selection, event)) return false
-            view.dispatch(view.state.tr.deleteSelection().scrollIntoView().setMeta('uiEvent', 'cut'))
-            return true
-          },
-        },
-        transformPastedHTML: sourceHtml,
-        transformPastedText: (text, _plain, view) =>
-          text === lastBlock?.shown && isInNumberedBlock(view) ? lastBlock.bare : text,
-      },
-    }),
-  ],
-})
+    },
+    transformPastedHTML: sourceHtml,
+    transformPastedText: (text, _plain, view) =>
+      text === lastBlock?.shown && isInNumberedBlock(view) ? lastBlock.bare : text,
+  },
+}))

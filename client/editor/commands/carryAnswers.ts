@@ -1,7 +1,7 @@
 /** Stores a line's answers under the block to which her edit has taken its words, in the same undo step. */
-import { type Editor, type EditorEvents, Extension } from '@tiptap/core'
+import type { EditorEvents } from '@tiptap/core'
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
-import { type EditorState, Plugin, PluginKey, type Transaction } from '@tiptap/pm/state'
+import { type EditorState, PluginKey, type Transaction } from '@tiptap/pm/state'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
@@ -12,6 +12,7 @@ import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import { changedIds, newBlockId } from '../schema/ids.ts'
 import { bindingOf, undoManagerOf } from '../yjs/binding.ts'
 import { labelledTextOf, readerOf, typedBlock } from '../readings/typedPlan.ts'
+import { pluginExtension } from '../pluginExtension.ts'
 
 /** So many lines that lost their words are remembered for a paste. Each keeps its reading of the plan. */
 const MAX_REMOVED = 20
@@ -27,7 +28,7 @@ function isTyping(transaction: Transaction): boolean {
 
 export const carrierKey = new PluginKey('carryAnswers')
 
-function answerCarrier(editor: Editor): Plugin {
+export const CarryAnswers = pluginExtension('carryAnswers', (editor) => {
   let removed: Source[] = []
   const states = new WeakMap<Transaction, [before: EditorState, after: EditorState]>()
   const onStart = ({ transaction, nextState }: EditorEvents['beforeTransaction']): void => {
@@ -67,18 +68,11 @@ function answerCarrier(editor: Editor): Plugin {
     undoManagerOf(editor.state)?.addToScope(doc.getMap(FRONT))
     doc.transact(() => applyToDoc(doc, { ...change, steps }, newBlockId), ySyncPluginKey)
   }
-  return new Plugin({
+  return {
     key: carrierKey,
     view: () => {
       editor.on('beforeTransaction', onStart).on('transaction', onEdit)
       return { destroy: () => void editor.off('beforeTransaction', onStart).off('transaction', onEdit) }
     },
-  })
-}
-
-export const CarryAnswers = Extension.create({
-  name: 'carryAnswers',
-  addProseMirrorPlugins() {
-    return [answerCarrier(this.editor)]
-  },
+  }
 })

@@ -3,7 +3,7 @@
  * typing, and are looked up again from their anchors when the typing pauses.
  */
 import { type Editor, Extension } from '@tiptap/core'
-import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state'
+import { type EditorState, PluginKey } from '@tiptap/pm/state'
 import { DecorationSet, type EditorView } from '@tiptap/pm/view'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import { mayComment } from '#shared/record/permissions.ts'
@@ -25,6 +25,7 @@ import { changeMapping } from '../yjs/changeMapping.ts'
 import { type Anchored, keptIfSame, PlaceCache } from './placeCache.ts'
 import { openOnClick } from './pointing.ts'
 import { WordTracker } from './wordTracker.ts'
+import { pluginExtension } from '../pluginExtension.ts'
 
 /** Typing that has paused so long is over for now, milliseconds: re-reading a long plan takes about a frame. */
 const PAUSE_MS = 250
@@ -208,30 +209,22 @@ class CommentView {
 
 /** Comments over the text. */
 export const commentExtension = (commenting: Commenting): Extension =>
-  Extension.create({
-    name: 'comments',
-    addProseMirrorPlugins() {
-      const { editor } = this
-      return [
-        new Plugin<DecorationSet>({
-          key,
-          state: {
-            init: () => DecorationSet.empty,
-            apply: (transaction, before) => {
-              const drawn: unknown = transaction.getMeta(key)
-              if (drawn instanceof DecorationSet) return drawn
-              if (!transaction.docChanged) return before
-              return isLocalEdit(transaction)
-                ? mapByStep(before, transaction)
-                : before.map(changeMapping(transaction), transaction.doc)
-            },
-          },
-          view: (view) => new CommentView(editor, view, commenting),
-          props: {
-            decorations: (state) => key.getState(state),
-            handleDOMEvents: openOnClick(commenting),
-          },
-        }),
-      ]
+  pluginExtension<DecorationSet>('comments', (editor) => ({
+    key,
+    state: {
+      init: () => DecorationSet.empty,
+      apply: (transaction, before) => {
+        const drawn: unknown = transaction.getMeta(key)
+        if (drawn instanceof DecorationSet) return drawn
+        if (!transaction.docChanged) return before
+        return isLocalEdit(transaction)
+          ? mapByStep(before, transaction)
+          : before.map(changeMapping(transaction), transaction.doc)
+      },
     },
-  })
+    view: (view) => new CommentView(editor, view, commenting),
+    props: {
+      decorations: (state) => key.getState(state),
+      handleDOMEvents: openOnClick(commenting),
+    },
+  }))

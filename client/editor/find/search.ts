@@ -1,11 +1,12 @@
-import { type Editor, Extension } from '@tiptap/core'
-import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state'
+import type { Editor } from '@tiptap/core'
+import { type EditorState, PluginKey } from '@tiptap/pm/state'
 import { Decoration, DecorationSet } from '@tiptap/pm/view'
 import { cacheByInputs } from '#shared/plan/lib/memoize.ts'
 import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { forEachTextBlock, inlineText } from '../commands/replaceText.ts'
 import { repeatScroll } from '../layout/chunks.ts'
 import { labelledTextOf } from '../readings/typedPlan.ts'
+import { pluginExtension } from '../pluginExtension.ts'
 
 // prosemirror-search cannot see month headings, which are decorations here, and highlights every match on each key.
 
@@ -80,19 +81,14 @@ function highlights(state: EditorState): DecorationSet | null {
   return DecorationSet.create(state.doc, decorations)
 }
 
-export const FindExtension = Extension.create({
-  name: 'search',
-  addProseMirrorPlugins: () => [
-    new Plugin<Query | null>({
-      key,
-      state: {
-        init: () => null,
-        apply: (tr, query) => {
-          const next = tr.getMeta(key) as Query | null | undefined
-          return next === undefined ? query : next
-        },
-      },
-      props: { decorations: highlights },
-    }),
-  ],
-})
+export const FindExtension = pluginExtension<Query | null>('search', () => ({
+  key,
+  state: {
+    init: () => null,
+    apply: (tr, query) => {
+      const next = tr.getMeta(key) as Query | null | undefined
+      return next === undefined ? query : next
+    },
+  },
+  props: { decorations: highlights },
+}))

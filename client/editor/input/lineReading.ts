@@ -1,9 +1,9 @@
 /** When lines are read, and how Backspace and undo take a reading back. It loads with the reader. */
-import { type Editor, Extension } from '@tiptap/core'
+import type { Editor } from '@tiptap/core'
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import { keydownHandler } from '@tiptap/pm/keymap'
 import type { Node } from '@tiptap/pm/model'
-import { Plugin, type Transaction } from '@tiptap/pm/state'
+import type { Transaction } from '@tiptap/pm/state'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { undoManagerOf } from '../yjs/binding.ts'
@@ -12,6 +12,7 @@ import { endLineOnEnter } from './listKeys.ts'
 import { newLinesOf } from './newLines.ts'
 import { refuseOpening } from './openers.ts'
 import { type Conversion, readNewLines } from './readNewLines.ts'
+import { pluginExtension } from '../pluginExtension.ts'
 
 const cursorLine = ({ state }: Editor): unknown => state.selection.$head.parent.attrs['id']
 
@@ -77,7 +78,7 @@ function backspace(editor: Editor): boolean {
   return linesIn(doc) === linesIn(last.doc) && editor.commands.undo()
 }
 
-function lineReading(editor: Editor): Plugin {
+export const LineReading = pluginExtension('lineReading', (editor) => {
   // A line also ends when she leaves it. And Enter may come before the reader, or during a composition.
   let timer: ReturnType<typeof setTimeout> | undefined
   const readSoon = (): void => {
@@ -93,7 +94,7 @@ function lineReading(editor: Editor): Plugin {
     if (!transaction.docChanged && !isChangeOrigin(transaction)) readSoon()
   }
 
-  return new Plugin({
+  return {
     props: {
       handleKeyDown: keydownHandler({ Enter: () => enter(editor), Backspace: () => backspace(editor) }),
       handleDOMEvents: { blur: readSoon, compositionend: readSoon },
@@ -103,12 +104,5 @@ function lineReading(editor: Editor): Plugin {
       readSoon()
       return { destroy: () => void editor.off('selectionUpdate', onSelection) }
     },
-  })
-}
-
-export const LineReading = Extension.create({
-  name: 'lineReading',
-  addProseMirrorPlugins() {
-    return [lineReading(this.editor)]
-  },
+  }
 })

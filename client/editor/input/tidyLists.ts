@@ -1,8 +1,7 @@
 /** After each of her edits, lists count on and each month has its heading once (RULES T2). */
-import { Extension } from '@tiptap/core'
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import type { Node, Schema } from '@tiptap/pm/model'
-import { type EditorState, Plugin, type Transaction } from '@tiptap/pm/state'
+import type { EditorState, Transaction } from '@tiptap/pm/state'
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { keepNumbers } from '#shared/plan/numbering/keepNumbers.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
@@ -12,6 +11,7 @@ import { listLineOf, renumber } from '#shared/plan/numbering/renumber.ts'
 import { inlineText, KEEPS_IDS } from '../commands/replaceText.ts'
 import { type LabelledText, labelledTextOf } from '../readings/typedPlan.ts'
 import { SUPPLIES_NUMBERS } from '../commands/listLines.ts'
+import { pluginExtension } from '../pluginExtension.ts'
 
 /** The entries that were alone, and so had no automatic number, until Enter gave them a 1. Alone again, they lose it. */
 export const singlesOf = memoizeWeak((_schema: Schema) => new Set<unknown>())
@@ -132,18 +132,13 @@ const hasSameLists = (before: Node, after: Node): boolean =>
     )
   })
 
-export const TidyLists = Extension.create({
-  name: 'tidyLists',
-  addProseMirrorPlugins: () => [
-    new Plugin({
-      appendTransaction: (transactions, before, after) =>
-        before.doc === after.doc || transactions.some(isExempt) || hasSameLists(before.doc, after.doc)
-          ? null
-          : tidyLists(
-              before,
-              after,
-              transactions.some((tr) => tr.getMeta(SUPPLIES_NUMBERS)),
-            ),
-    }),
-  ],
-})
+export const TidyLists = pluginExtension('tidyLists', () => ({
+  appendTransaction: (transactions, before, after) =>
+    before.doc === after.doc || transactions.some(isExempt) || hasSameLists(before.doc, after.doc)
+      ? null
+      : tidyLists(
+          before,
+          after,
+          transactions.some((tr) => tr.getMeta(SUPPLIES_NUMBERS)),
+        ),
+}))

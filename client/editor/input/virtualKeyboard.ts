@@ -1,8 +1,8 @@
-import { Extension, isiOS } from '@tiptap/core'
-import { Plugin } from '@tiptap/pm/state'
+import { isiOS } from '@tiptap/core'
 import type { EditorView } from '@tiptap/pm/view'
 import { textMarker } from '../commands/listLines.ts'
 import { keepDomSelection } from '../yjs/keepDomSelection.ts'
+import { pluginExtension } from '../pluginExtension.ts'
 
 const KEY_CODES = { Enter: 13, Backspace: 8, Delete: 46 }
 const LAST_CHARACTER = /.$/su
@@ -70,20 +70,15 @@ function applyInput(view: EditorView, { inputType, data }: InputEvent): boolean 
  * what they do only in `beforeinput`. ProseMirror would let the browser edit the DOM and then guess the key, which
  * fails beside month headings, chips and carets. On iOS it replays Enter itself.
  */
-export const VirtualKeyboard = Extension.create({
-  name: 'virtualKeyboard',
-  addProseMirrorPlugins: () => [
-    new Plugin({
-      props: {
-        handleDOMEvents: {
-          beforeinput: (view, event) => {
-            if (!view.editable || !event.cancelable || isiOS()) return false
-            if (applyInput(view, event)) event.preventDefault()
-            // Skips ProseMirror's Android workaround, which reads a deletion late and may repeat it.
-            return true
-          },
-        },
+export const VirtualKeyboard = pluginExtension('virtualKeyboard', () => ({
+  props: {
+    handleDOMEvents: {
+      beforeinput: (view, event) => {
+        if (!view.editable || !event.cancelable || isiOS()) return false
+        if (applyInput(view, event)) event.preventDefault()
+        // Skips ProseMirror's Android workaround, which reads a deletion late and may repeat it.
+        return true
       },
-    }),
-  ],
-})
+    },
+  },
+}))

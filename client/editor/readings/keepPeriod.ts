@@ -1,12 +1,13 @@
 /** Stores the plan's period after this writer's own edits, so opening a plan or watching it writes nothing (RULES T3). */
-import { type Editor, type EditorEvents, Extension } from '@tiptap/core'
-import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state'
+import type { Editor, EditorEvents } from '@tiptap/core'
+import { type EditorState, PluginKey } from '@tiptap/pm/state'
 import type * as Y from 'yjs'
 import { PERIOD_KEY } from '#shared/plan/blocks/storedPeriod.ts'
 import { BODY, FRONT } from '#shared/text/roots.ts'
 import { bindingOf } from '../yjs/binding.ts'
 import { Pacer } from './pacer.ts'
 import { labelledTextOf, readerOf, typedBlock } from './typedPlan.ts'
+import { pluginExtension } from '../pluginExtension.ts'
 
 export const periodKey = new PluginKey('keepPeriod')
 
@@ -59,22 +60,16 @@ function periodKeeper(editor: Editor, doc: Y.Doc): () => void {
 }
 
 /** Is there from the first key, and waits for the reader. */
-export const KeepPeriod = Extension.create({
-  name: 'keepPeriod',
-  addProseMirrorPlugins() {
-    const { editor } = this
-    // Adding a plugin makes every view anew, so the keeper outlives its views.
-    let resume: (() => void) | undefined
-    return [
-      new Plugin({
-        key: periodKey,
-        view: ({ state }) => {
-          const doc = bindingOf(state)?.doc
-          resume ??= doc && periodKeeper(editor, doc)
-          resume?.()
-          return {}
-        },
-      }),
-    ]
-  },
+export const KeepPeriod = pluginExtension('keepPeriod', (editor) => {
+  // Adding a plugin makes every view anew, so the keeper outlives its views.
+  let resume: (() => void) | undefined
+  return {
+    key: periodKey,
+    view: ({ state }) => {
+      const doc = bindingOf(state)?.doc
+      resume ??= doc && periodKeeper(editor, doc)
+      resume?.()
+      return {}
+    },
+  }
 })

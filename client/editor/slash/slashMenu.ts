@@ -1,5 +1,5 @@
-import { type Editor, Extension } from '@tiptap/core'
-import { Plugin, PluginKey, type Transaction } from '@tiptap/pm/state'
+import type { Editor } from '@tiptap/core'
+import { PluginKey, type Transaction } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
 import { computePosition, flip, offset, shift, size } from '@floating-ui/dom'
 import type { BlockId } from '#shared/plan/ids.ts'
@@ -9,6 +9,7 @@ import { editorWords } from '../messages/editor.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { type SlashCommand, findCommands } from './commands.ts'
+import { pluginExtension } from '../pluginExtension.ts'
 import './slash.css'
 
 /** A request from the ＋ button to open the menu on a line, without typing a slash. */
@@ -187,31 +188,25 @@ function rectOf(view: EditorView, position: number): DOMRect {
 }
 
 /** `/` opens the insert menu, searchable by Chinese, pinyin or English names. */
-export const SlashMenu = Extension.create({
-  name: 'slashMenu',
-  addProseMirrorPlugins() {
-    const { editor } = this
-    let menu: Menu | null = null
-    return [
-      new Plugin<MenuRequest | null>({
-        key,
-        state: {
-          init: () => null,
-          apply: (transaction, request) => (transaction.getMeta(key) as MenuRequest | undefined) ?? request,
+export const SlashMenu = pluginExtension<MenuRequest | null>('slashMenu', (editor) => {
+  let menu: Menu | null = null
+  return {
+    key,
+    state: {
+      init: () => null,
+      apply: (transaction, request) => (transaction.getMeta(key) as MenuRequest | undefined) ?? request,
+    },
+    view: () => {
+      menu = new Menu(editor)
+      return { update: (view) => menu?.update(view), destroy: () => menu?.destroy() }
+    },
+    props: {
+      handleKeyDown: (_view, event) => menu?.onKeyDown(event) ?? false,
+      handleDOMEvents: {
+        blur: () => {
+          if (menu?.isOpen === true) menu.close()
         },
-        view: () => {
-          menu = new Menu(editor)
-          return { update: (view) => menu?.update(view), destroy: () => menu?.destroy() }
-        },
-        props: {
-          handleKeyDown: (_view, event) => menu?.onKeyDown(event) ?? false,
-          handleDOMEvents: {
-            blur: () => {
-              if (menu?.isOpen === true) menu.close()
-            },
-          },
-        },
-      }),
-    ]
-  },
+      },
+    },
+  }
 })

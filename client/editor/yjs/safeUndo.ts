@@ -2,8 +2,7 @@
  * Private API: replaces the undo manager's `undo`, `redo`, `deleteFilter` and `captureTransaction`, swaps its stacks,
  * splits items along `redone`, and sets `prevSel` in y-tiptap's plugin state.
  */
-import { Extension } from '@tiptap/core'
-import { Plugin, PluginKey } from '@tiptap/pm/state'
+import { PluginKey } from '@tiptap/pm/state'
 import { yUndoPluginKey } from '@tiptap/y-tiptap'
 import * as Y from 'yjs'
 import { FRONT } from '#shared/text/schema.ts'
@@ -14,6 +13,7 @@ import { UndoByText } from './undoByText.ts'
 import type { UndoStep } from './undoPreview.ts'
 import { checkUndo } from './undoRules.ts'
 import { repeatedSteps } from './undoShared.ts'
+import { pluginExtension } from '../pluginExtension.ts'
 
 /** Makes an accepted suggestion or a chosen version an undo step of its own. Undoing it opens the question again. */
 function trackChoices(manager: Y.UndoManager): void {
@@ -155,37 +155,31 @@ export function guardUndo(
   }
 }
 
-export const SafeUndo = Extension.create({
-  name: 'safeUndo',
-  addProseMirrorPlugins() {
-    const { editor } = this
-    const onSkipped = (names: readonly string[] = []): void => {
-      // Lets the undo buttons see the shorter stack.
-      editor.view.dispatch(editor.state.tr)
-      editor.emit('undoSkipped', names)
-    }
-    const repair: Repair = (transaction, step) =>
-      (undoRepairKey.get(editor.state)?.spec['repair'] as Repair | undefined)?.(transaction, step) ?? []
-    return [
-      new Plugin({
-        state: {
-          init: () => null,
-          // y-tiptap notes the cursor before each transaction. Undo needs the one before her edit, not before its renumbering.
-          apply: (tr, _value, before, after) => {
-            const { prevSel } = yUndoPluginKey.getState(before) as { prevSel: unknown }
-            if (tr.getMeta('appendedTransaction'))
-              Object.assign(yUndoPluginKey.getState(after) as object, { prevSel })
-            return null
-          },
-        },
-        view: ({ state }) => {
-          const manager = undoManagerOf(state)
-          if (manager === undefined || Object.hasOwn(manager, 'undo')) return {}
-          guardUndo(manager, onSkipped, repair, new UndoByText(editor, manager, onSkipped))
-          trackChoices(manager)
-          return {}
-        },
-      }),
-    ]
-  },
+export const SafeUndo = pluginExtension('safeUndo', (editor) => {
+  const onSkipped = (names: readonly string[] = []): void => {
+    // Lets the undo buttons see the shorter stack.
+    editor.view.dispatch(editor.state.tr)
+    editor.emit('undoSkipped', names)
+  }
+  const repair: Repair = (transaction, step) =>
+    (undoRepairKey.get(editor.state)?.spec['repair'] as Repair | undefined)?.(transaction, step) ?? []
+  return {
+    state: {
+      init: () => null,
+      // y-tiptap notes the cursor before each transaction. Undo needs the one before her edit, not before its renumbering.
+      apply: (tr, _value, before, after) => {
+        const { prevSel } = yUndoPluginKey.getState(before) as { prevSel: unknown }
+        if (tr.getMeta('appendedTransaction'))
+          Object.assign(yUndoPluginKey.getState(after) as object, { prevSel })
+        return null
+      },
+    },
+    view: ({ state }) => {
+      const manager = undoManagerOf(state)
+      if (manager === undefined || Object.hasOwn(manager, 'undo')) return {}
+      guardUndo(manager, onSkipped, repair, new UndoByText(editor, manager, onSkipped))
+      trackChoices(manager)
+      return {}
+    },
+  }
 })

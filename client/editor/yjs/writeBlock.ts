@@ -2,9 +2,7 @@
  * Private API: replaces the binding's `_prosemirrorChanged` and `_forceRerender`, and uses `mapping`,
  * `beforeTransactionSelection` and `updateYFragment`.
  */
-import { Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
-import { Plugin } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
 import {
   getRelativeSelection,
@@ -14,6 +12,7 @@ import {
 } from '@tiptap/y-tiptap'
 import * as Y from 'yjs'
 import { writeMove } from './writeMove.ts'
+import { pluginExtension } from '../pluginExtension.ts'
 
 type Changed = { element: Y.XmlElement; node: Node }
 
@@ -64,15 +63,10 @@ function patchBinding(binding: ProsemirrorBinding, view: EditorView): void {
  *    other edits go through writeMove.ts and then the binding.
  * 2. It recreates all nodes when a plugin is registered, which defeats identity comparison from then on.
  */
-export const WriteBlock = Extension.create({
-  name: 'writeBlock',
-  addProseMirrorPlugins: () => [
-    new Plugin({
-      view: (view) => {
-        const { binding } = ySyncPluginKey.getState(view.state) as { binding: ProsemirrorBinding }
-        if (!Object.hasOwn(binding, '_forceRerender')) patchBinding(binding, view)
-        return {}
-      },
-    }),
-  ],
-})
+export const WriteBlock = pluginExtension('writeBlock', () => ({
+  view: (view) => {
+    const { binding } = ySyncPluginKey.getState(view.state) as { binding: ProsemirrorBinding }
+    if (!Object.hasOwn(binding, '_forceRerender')) patchBinding(binding, view)
+    return {}
+  },
+}))
