@@ -8,7 +8,7 @@ import { inlineText, replaceText } from './replaceText.ts'
 export type LineAtOffset = { start: number; text: string }
 
 /** Each block's lines with their positions. A cell or list item may have several. */
-export function linesByBlock(root: Node, rootPosition = -1): Map<unknown, LineAtOffset[]> {
+export function linesByBlock(root: Node): Map<unknown, LineAtOffset[]> {
   const lines = new Map<unknown, LineAtOffset[]>()
   const visit = (node: Node, position: number, holder: unknown): void => {
     const id: unknown = namesItsText(node.type.name) ? node.attrs['id'] : holder
@@ -16,7 +16,7 @@ export function linesByBlock(root: Node, rootPosition = -1): Map<unknown, LineAt
     const key: unknown = id ?? node.attrs['id']
     lines.set(key, [...(lines.get(key) ?? []), { start: position + 1, text: inlineText(node) }])
   }
-  visit(root, rootPosition, null)
+  visit(root, -1, null)
   return lines
 }
 

@@ -31,11 +31,7 @@ export function sectionAt(doc: Node, first: number): BlockRange {
 }
 
 /** The position of a top-level block. */
-export function topLevelPosition(doc: Node, index: number): number {
-  let position = 0
-  for (let at = 0; at < index; at++) position += doc.child(at).nodeSize
-  return position
-}
+export const topLevelPosition = (doc: Node, index: number): number => doc.resolve(0).posAtIndex(index)
 
 /** The index of the top-level block with the cursor. */
 export const indexOfCursor = (editor: Editor): number => editor.state.selection.$from.index(0)

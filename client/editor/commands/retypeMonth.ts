@@ -11,12 +11,11 @@ import { newBlockId } from '../schema/ids.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 import { changeOfMonths, itemMonths } from './months.ts'
 import { replaceText } from './replaceText.ts'
+import { isItem } from './listLines.ts'
 
 export type MonthTask = { id: BlockId; node: Node; position: number }
 /** A heading as it is drawn, and the items below it. */
 export type DrawnMonth = { words: string; tasks: [MonthTask, ...MonthTask[]] }
-
-const isItem = (node: Node | null | undefined): node is Node => node?.type.name === NODES.monthlyItem
 
 /** All drawn headings, those of items without a month (全年：) included. A month goes on past a note or a picture. */
 export function drawnMonths(state: EditorState): DrawnMonth[] {
@@ -151,7 +150,7 @@ export function retypeMonth(editor: Editor, month: DrawnMonth, typed: string): b
   asOneUndo(editor, () => {
     if (words === '') {
       const above = editor.state.doc.resolve(position).nodeBefore
-      setMonths(editor, month, isItem(above) ? itemMonths(above) : [], null)
+      setMonths(editor, month, above && isItem(above) ? itemMonths(above) : [], null)
     } else if (heading === null) addLineAbove(editor, id, words)
     else {
       const rest = words.slice(heading.length)

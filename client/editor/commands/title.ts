@@ -9,13 +9,13 @@ import { newBlockId } from '../schema/ids.ts'
 export const isTitleNode = (node: Node | null): boolean =>
   node?.type.name === NODES.heading && Number(node.attrs['level']) === 0
 
-/** The title's position, or null. */
-function titlePosition(doc: Node): number | null {
-  let found: number | null = null
+/** The positions of the titles. An edit may leave several, until it is normalised. */
+function titlePositions(doc: Node): number[] {
+  const positions: number[] = []
   doc.forEach((node, position) => {
-    if (found === null && isTitleNode(node)) found = position
+    if (isTitleNode(node)) positions.push(position)
   })
-  return found
+  return positions
 }
 
 const TITLE = { level: 0, number: '' }
@@ -54,7 +54,7 @@ export function firstLinePosition(doc: Node): number | null {
 /** Makes the first non-empty line the title, if it is plain text and the plan has none. */
 export function makeFirstLineTitle(editor: Editor): void {
   const { doc } = editor.state
-  const at = titlePosition(doc) === null ? firstLinePosition(doc) : null
+  const at = titlePositions(doc).length === 0 ? firstLinePosition(doc) : null
   if (at !== null) editor.view.dispatch(makeTitleAt(editor, at).scrollIntoView())
 }
 
@@ -62,23 +62,11 @@ export function makeFirstLineTitle(editor: Editor): void {
 export function setPlanTitle(editor: Editor, name: string): void {
   const { state, schema, view } = editor
   const { doc, tr } = state
-  const at = titlePosition(doc)
-  const title = at === null ? null : doc.nodeAt(at)
-  if (at === null || title === null) {
-    const attributes = { ...TITLE, id: newBlockId() }
-    const node = schema.nodes[NODES.heading]?.create(attributes, schema.text(name))
-    if (node !== undefined) tr.insert(0, node)
-  } else tr.insertText(name, at + 1, at + title.nodeSize - 1)
+  const [at] = titlePositions(doc)
+  if (at === undefined)
+    tr.insert(0, schema.node(NODES.heading, { ...TITLE, id: newBlockId() }, schema.text(name)))
+  else tr.insertText(name, at + 1, doc.resolve(at + 1).end())
   view.dispatch(tr)
-}
-
-/** The positions of all titles but the first. */
-function extraTitles(doc: Node): number[] {
-  const positions: number[] = []
-  doc.forEach((node, position) => {
-    if (isTitleNode(node)) positions.push(position)
-  })
-  return positions.slice(1)
 }
 
 /**
@@ -94,7 +82,7 @@ const normaliseTitle = new Plugin({
         ...TITLE,
         id: only.attrs['id'] as string | null,
       })
-    const extra = extraTitles(doc)
+    const extra = titlePositions(doc).slice(1)
     for (const at of extra) {
       const { id, lead, tail, page } = doc.nodeAt(at)?.attrs ?? {}
       tr.setNodeMarkup(at, schema.nodes[NODES.paragraph], { id, lead, tail, page })

@@ -12,11 +12,8 @@ export function idAt(editor: Editor, index: number): string | null {
 
 /** The block's current index, or null if it was deleted. */
 export function indexById(editor: Editor, id: string): number | null {
-  const { doc } = editor.state
-  for (let index = 0; index < doc.childCount; index++) {
-    if (doc.child(index).attrs['id'] === id) return index
-  }
-  return null
+  const index = editor.state.doc.children.findIndex(({ attrs }) => attrs['id'] === id)
+  return index < 0 ? null : index
 }
 
 /** The block's element, excluding its month heading. */

@@ -17,6 +17,7 @@ import { inlineText, KEEPS_IDS } from '../commands/replaceText.ts'
 import { CHANGES_IDS, newBlockId } from '../schema/ids.ts'
 import { bindingOf, isLocalEdit } from '../yjs/binding.ts'
 import { type CutLine, readCut, storeCut } from './storedCut.ts'
+import { changedRange } from '../yjs/changeMapping.ts'
 
 /** A block. `from` and `to` are those of its words. */
 type Line = { id: unknown; position: number; from: number; to: number; words: string; isCell: boolean }
@@ -81,12 +82,9 @@ function takenLines({ doc, selection: { from, to } }: EditorState, after: Node):
 
 /** The lines of each text between the first and the last difference. */
 function changedLines(before: Node, after: Node): [Line[], Line[]] {
-  const start = before.content.findDiffStart(after.content)
-  const end = before.content.findDiffEnd(after.content)
-  if (start === null || end === null) return [[], []]
-  // Repeated words make the two ends overlap.
-  const overlap = Math.max(0, start - Math.min(end.a, end.b))
-  return [linesBetween(before, start, end.a + overlap), linesBetween(after, start, end.b + overlap)]
+  const range = changedRange(before, after)
+  if (range === null) return [[], []]
+  return [linesBetween(before, range.from, range.oldEnd), linesBetween(after, range.from, range.newEnd)]
 }
 
 /** A cell that stays keeps its id, because its row and column are found by it. */

@@ -1,7 +1,6 @@
 import type { Editor } from '@tiptap/core'
-import type { EditorState, Transaction } from '@tiptap/pm/state'
-import { AllSelection, TextSelection } from '@tiptap/pm/state'
-import type { Node, ResolvedPos } from '@tiptap/pm/model'
+import { AllSelection, type EditorState, TextSelection, type Transaction } from '@tiptap/pm/state'
+import { Fragment, type Node, type ResolvedPos } from '@tiptap/pm/model'
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import { firstPlacement } from '#shared/plan/fields/fieldPlacement.ts'
 import { type Masthead, mastheadOf } from '#shared/plan/blocks/masthead.ts'
@@ -82,7 +81,7 @@ function makeRoom(tr: Transaction): [from: number, to: number] {
 /** Replaces the selection with top-level nodes, and puts the cursor behind them. */
 export function insertNodes(tr: Transaction, nodes: readonly Node[]): void {
   const [from, to] = makeRoom(tr)
-  const size = nodes.reduce((sum, node) => sum + node.nodeSize, 0)
+  const { size } = Fragment.from(nodes)
   tr.replaceWith(from, to, nodes).setSelection(TextSelection.near(tr.doc.resolve(from + size), -1))
 }
 

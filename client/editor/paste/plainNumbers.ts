@@ -11,21 +11,14 @@ export const pastedLineKey = (line: string): string =>
  * program knows how its lists are numbered. Lines without an exact match are unchanged.
  */
 export function withPlainNumbers(text: string, plain: string): string {
-  const numbers = new Map<string, string[]>()
-  for (const line of plain.split('\n')) {
-    const trimmed = line.trim()
-    const key = pastedLineKey(trimmed)
-    if (key === '') continue
-    const queue = numbers.get(key) ?? []
-    numbers.set(key, queue)
-    queue.push(typedNumber(trimmed)?.text ?? '')
-  }
-  for (const queue of numbers.values()) queue.reverse()
+  const lines = plain.split('\n').map((line) => line.trim())
+  const byKey = Map.groupBy(lines.toReversed(), pastedLineKey)
+  byKey.delete('')
   return text
     .split('\n')
     .map((line) => {
       const trimmed = line.trim()
-      const number = numbers.get(pastedLineKey(trimmed))?.pop() ?? ''
+      const number = typedNumber(byKey.get(pastedLineKey(trimmed))?.pop() ?? '')?.text ?? ''
       if (number === '') return line
       return `${number}${trimmed.slice(typedNumber(trimmed)?.text.length ?? 0)}`
     })

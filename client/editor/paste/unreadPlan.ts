@@ -9,13 +9,13 @@ import { beforeUnreadPaste } from './ordinaryPaste.ts'
 import { insertPastedPlan, type OnRead } from './planPaste.ts'
 import { readContent } from './readPasted.ts'
 import type { PastedPlan } from './readPastedText.ts'
+import { isListEntry } from '../commands/listLines.ts'
 
 /** Consecutive top-level nodes. */
 type Run = { from: number; to: number; nodes: Node[] }
 
-const isEntry = ({ type }: Node): boolean => type.name === NODES.goal || type.name === NODES.monthlyItem
 const isStructure = (node: Node): boolean =>
-  isEntry(node) || (node.type.name === NODES.heading && !isTitleNode(node))
+  isListEntry(node) || (node.type.name === NODES.heading && !isTitleNode(node))
 const hasImage = (node: Node): boolean => node.type.name === NODES.image || node.children.some(hasImage)
 
 /** A list or table goes by its first item or cell. */
@@ -29,7 +29,7 @@ function unreadRuns({ view, state: { doc } }: Editor): Run[] {
   const runs: Run[] = []
   doc.forEach((node, from) => {
     // Reading these again would lose their months or their picture.
-    if (isEntry(node) || hasImage(node)) return
+    if (isListEntry(node) || hasImage(node)) return
     if (isTitleNode(node) || old.has(idOf(node))) return
     const to = from + node.nodeSize
     const last = runs.at(-1)

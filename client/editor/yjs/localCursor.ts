@@ -10,17 +10,12 @@ import { restoreSelection, type SavedSelection, saveSelection } from './savedSel
 
 type Place = Pick<Selection, 'anchorNode' | 'anchorOffset' | 'focusNode' | 'focusOffset'>
 
-const placeOf = (view: EditorView): Place | null => {
+function placeOf(view: EditorView): Place | null {
   const selection = view.dom.ownerDocument.getSelection()
-  return selection === null ? null : { ...read(selection) }
+  if (selection === null) return null
+  const { anchorNode, anchorOffset, focusNode, focusOffset } = selection
+  return { anchorNode, anchorOffset, focusNode, focusOffset }
 }
-
-const read = ({ anchorNode, anchorOffset, focusNode, focusOffset }: Selection): Place => ({
-  anchorNode,
-  anchorOffset,
-  focusNode,
-  focusOffset,
-})
 
 const same = (a: Place, b: Place): boolean =>
   a.anchorNode === b.anchorNode &&

@@ -32,8 +32,7 @@ export class PositionMap {
   constructor(before: Node, after: Node) {
     this.before = textBlocks(before)
     const keyOf = ({ id, text }: TextBlock): string => `${String(id)} ${text}`
-    const byKey = new Map<string, TextBlock[]>()
-    for (const block of this.before) byKey.set(keyOf(block), [...(byKey.get(keyOf(block)) ?? []), block])
+    const byKey = Map.groupBy(this.before, keyOf)
     for (const block of textBlocks(after)) {
       const old = byKey.get(keyOf(block))?.shift()
       if (old === undefined) this.changed.push(block)

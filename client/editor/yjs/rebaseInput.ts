@@ -1,6 +1,7 @@
 import type { Node } from '@tiptap/pm/model'
 import { type EditorState, Selection, TextSelection, type Transaction } from '@tiptap/pm/state'
 import { PositionMap } from './positionMap.ts'
+import { changedRange } from './changeMapping.ts'
 
 /** Applies what was typed between `base` and `typed` to `now`, which is `base` with colleagues' edits. */
 export function rebaseInput(base: Node, typed: EditorState, now: EditorState): Transaction {
@@ -11,11 +12,9 @@ export function rebaseInput(base: Node, typed: EditorState, now: EditorState): T
   const select = (position: number): Transaction =>
     tr.setSelection(TextSelection.near(tr.doc.resolve(position)))
   const { head } = typed.selection
-  const from = base.content.findDiffStart(typed.doc.content)
-  const end = base.content.findDiffEnd(typed.doc.content)
-  if (from === null || end === null) return select(locate(head))
-  const overlap = Math.max(0, from - Math.min(end.a, end.b))
-  const [oldEnd, newEnd] = [end.a + overlap, end.b + overlap]
+  const range = changedRange(base, typed.doc)
+  if (range === null) return select(locate(head))
+  const { from, oldEnd, newEnd } = range
 
   // One character at a time: a colleague may have typed or split between them.
   const replaced = new Set<number>()
