@@ -1,11 +1,10 @@
 import { type AnyExtension, type Extensions, Mark, type NodeViewRenderer } from '@tiptap/core'
-import { Collaboration } from '@tiptap/extension-collaboration'
+import { Collaboration, isChangeOrigin } from '@tiptap/extension-collaboration'
 import { CollaborationCaret } from '@tiptap/extension-collaboration-caret'
 import { Highlight } from '@tiptap/extension-highlight'
 import { Table, TableCell, TableHeader, TableRow } from '@tiptap/extension-table'
 import { UniqueID } from '@tiptap/extension-unique-id'
-import { isChangeOrigin } from '@tiptap/extension-collaboration'
-import { ListItem } from '@tiptap/extension-list'
+import { BulletList, ListItem, OrderedList } from '@tiptap/extension-list'
 import { StarterKit } from '@tiptap/starter-kit'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { mayLink } from '#shared/text/mayLink.ts'
@@ -25,16 +24,14 @@ import { ChunkedLayout } from './layout/chunks.ts'
 import { TabOut } from './input/tabOut.ts'
 import { LineStart } from './input/lineStart.ts'
 import { VirtualKeyboard } from './input/virtualKeyboard.ts'
-import { Bullets, Numbered } from './schema/lists.ts'
+import { planList } from './schema/lists.ts'
 import { GoalNode, MonthlyItemNode, PlanHeading, SourceAttributes } from './schema/nodes.ts'
 import { LocalCursor } from './yjs/localCursor.ts'
-import { ColumnRoles } from './schema/columnRoles.ts'
-import { ColumnWidths } from './schema/columnWidths.ts'
 import { Pages } from './schema/pages.ts'
 import { tableView } from './schema/tableView.ts'
 import { RedText, Subscript, Superscript } from './schema/textFormats.ts'
 import { ReadAsMark } from './schema/readAs.ts'
-import { lenientCell, TableEdges, WritableCells } from './schema/tables.ts'
+import { ColumnAttributes, lenientCell, TableEdges, WritableCells } from './schema/tables.ts'
 import { PlanTitle } from './commands/title.ts'
 import { KeepPeriod } from './readings/keepPeriod.ts'
 import { TypedPlanExtension } from './readings/typedPlan.ts'
@@ -93,16 +90,15 @@ export const extensionsOf = (
   Subscript,
   RedText,
   Pages,
-  Bullets,
-  Numbered,
+  planList(BulletList),
+  planList(OrderedList),
   ListItem.extend({ content: 'block*' }),
   Table.extend({ content: 'tableRow*', addNodeView: () => tableView }),
   TableRow.extend({ content: '(tableCell | tableHeader)*' }),
   lenientCell(TableHeader),
   lenientCell(TableCell),
   imageNode(session.files, imageView),
-  ColumnRoles,
-  ColumnWidths,
+  ColumnAttributes,
   ReadAsMark,
   WritableCells,
   TableEdges,

@@ -1,4 +1,4 @@
-import { type Command, Extension } from '@tiptap/core'
+import type { Command } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import type { Transaction } from '@tiptap/pm/state'
 import { cellAround, TableMap } from '@tiptap/pm/tables'
@@ -11,7 +11,6 @@ import {
   widthsField,
 } from '#shared/plan/blocks/columns.ts'
 import type { Orientation } from '#shared/plan/blocks/layout.ts'
-import { NODES } from '#shared/text/schema.ts'
 import { currentPages } from './pages.ts'
 
 /** About one character. */
@@ -90,21 +89,3 @@ export const resizeColumn =
     else if (left > 0) setShares(tr, cell.before(-1), moveBorder(shares, left - 1, -direction * STEP))
     return true
   }
-
-export const ColumnWidths = Extension.create({
-  name: 'columnWidths',
-  addGlobalAttributes: () => [
-    {
-      types: [NODES.tableHeader, NODES.tableCell],
-      attributes: {
-        widths: {
-          default: null,
-          parseHTML: (element) => widthsField(element.dataset['widths']).widths?.join() ?? null,
-          renderHTML: ({ widths }: Record<string, unknown>) => ({
-            'data-widths': widthsField(widths).widths?.join(),
-          }),
-        },
-      },
-    },
-  ],
-})

@@ -1,5 +1,4 @@
-import { InputRule } from '@tiptap/core'
-import { BulletList, OrderedList } from '@tiptap/extension-list'
+import { InputRule, type Node as NodeType } from '@tiptap/core'
 import type { ResolvedPos } from '@tiptap/pm/model'
 import { NODES } from '#shared/text/schema.ts'
 
@@ -22,16 +21,10 @@ const whenNested = (rules: readonly InputRule[]): InputRule[] =>
   )
 
 /** No node has `+` content (shared/text/schema.ts, invariant 2). */
-export const Bullets = BulletList.extend({
-  content: 'listItem*',
-  addInputRules() {
-    return whenNested(this.parent?.() ?? [])
-  },
-})
-
-export const Numbered = OrderedList.extend({
-  content: 'listItem*',
-  addInputRules() {
-    return whenNested(this.parent?.() ?? [])
-  },
-})
+export const planList = <Options>(list: NodeType<Options>): NodeType<Options> =>
+  list.extend({
+    content: 'listItem*',
+    addInputRules() {
+      return whenNested(this.parent?.() ?? [])
+    },
+  })

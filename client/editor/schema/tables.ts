@@ -4,6 +4,8 @@ import type { Node } from '@tiptap/pm/model'
 import { NodeSelection, Plugin } from '@tiptap/pm/state'
 import { fixTables, isInTable } from '@tiptap/pm/tables'
 import type { EditorView } from '@tiptap/pm/view'
+import { parseColumnRole } from '#shared/plan/blocks/block.ts'
+import { widthsField } from '#shared/plan/blocks/columns.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { isLocalEdit } from '../yjs/binding.ts'
 
@@ -90,3 +92,29 @@ export const lenientCell = <Options>(cell: NodeType<Options>): NodeType<Options>
       return { ...inherited, colwidth: { ...inherited['colwidth'], validate: undefined } }
     },
   })
+
+/** Keeps a column's role and widths with its cells. */
+export const ColumnAttributes = Extension.create({
+  name: 'columnAttributes',
+  addGlobalAttributes: () => [
+    {
+      types: [NODES.tableHeader, NODES.tableCell],
+      attributes: {
+        columnRole: {
+          default: null,
+          parseHTML: (element) => parseColumnRole(element.getAttribute('data-column-role')) ?? null,
+          renderHTML: ({ columnRole }: Record<string, unknown>) => ({
+            'data-column-role': parseColumnRole(columnRole),
+          }),
+        },
+        widths: {
+          default: null,
+          parseHTML: (element) => widthsField(element.dataset['widths']).widths?.join() ?? null,
+          renderHTML: ({ widths }: Record<string, unknown>) => ({
+            'data-widths': widthsField(widths).widths?.join(),
+          }),
+        },
+      },
+    },
+  ],
+})
