@@ -41,7 +41,9 @@ export function BlockMenu({ editor, index, currentIndex, onComment }: BlockMenuP
   const { doc } = editor.state
   const node = doc.maybeChild(index)
   if (node === null) return null
-  const level = node.type.name === 'heading' ? Number(node.attrs['level']) : 0
+  const isSection = node.type.name === 'heading' && Number(node.attrs['level']) !== 0
+  /** These rows are offered only on a section's heading. */
+  const ofSection = (...list: Row[]): Row[] => (isSection ? list : [])
   const moves: Row[] = [
     { name: words.up, keys: 'moveUp', run: (at) => moveBlock(editor, at, -1) },
     { name: words.down, keys: 'moveDown', run: (at) => moveBlock(editor, at, 1) },
@@ -57,17 +59,13 @@ export function BlockMenu({ editor, index, currentIndex, onComment }: BlockMenuP
       if (element !== null) requestFix(element, entryRefOf(one, all), null)
     },
   }))
-  const comment: Row[] =
-    level === 0 ? [] : [{ name: words.comment, keys: 'comment', run: () => onComment(id) }]
-  const section: Row[] =
-    level === 0
-      ? []
-      : [
-          { name: words.sectionUp, keys: 'sectionUp', run: (at) => moveSection(editor, at, -1) },
-          { name: words.sectionDown, keys: 'sectionDown', run: (at) => moveSection(editor, at, 1) },
-          { name: words.raise, keys: 'raise', run: (at) => changeLevel(editor, at, -1) },
-          { name: words.lower, keys: 'lower', run: (at) => changeLevel(editor, at, 1) },
-        ]
+  const comment = ofSection({ name: words.comment, keys: 'comment', run: () => onComment(id) })
+  const section = ofSection(
+    { name: words.sectionUp, keys: 'sectionUp', run: (at) => moveSection(editor, at, -1) },
+    { name: words.sectionDown, keys: 'sectionDown', run: (at) => moveSection(editor, at, 1) },
+    { name: words.raise, keys: 'raise', run: (at) => changeLevel(editor, at, -1) },
+    { name: words.lower, keys: 'lower', run: (at) => changeLevel(editor, at, 1) },
+  )
   const kinds: Row[] = node.isTextblock
     ? conversions().map(({ label, run }) => ({
         name: label,
@@ -86,14 +84,10 @@ export function BlockMenu({ editor, index, currentIndex, onComment }: BlockMenuP
   }
   const removals: Row[] = [
     { name: words.remove, run: (at) => remove(at, 1) },
-    ...(level === 0
-      ? []
-      : [
-          {
-            name: words.removeSection,
-            run: (at: number) => remove(at, sectionAt(editor.state.doc, at).count),
-          },
-        ]),
+    ...ofSection({
+      name: words.removeSection,
+      run: (at) => remove(at, sectionAt(editor.state.doc, at).count),
+    }),
   ]
   const rows = (list: readonly Row[]) =>
     list.map(({ name, keys, run }, rowIndex) => (

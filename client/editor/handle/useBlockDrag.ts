@@ -9,11 +9,6 @@ const DRAG_THRESHOLD = 4
 const AUTOSCROLL_MARGIN = 48
 const SCROLL_STEP = 14
 
-const scrollerOf = (element: HTMLElement): HTMLElement => {
-  const scroller = element.closest('.plan-main')
-  return scroller instanceof HTMLElement ? scroller : document.documentElement
-}
-
 /** Drags a block by its handle. A heading takes its whole section along. Esc cancels. */
 export function useBlockDrag(
   editor: Editor,
@@ -30,13 +25,14 @@ export function useBlockDrag(
     indicator.className = 'handle-drop'
     /** The block to drop beside. `index` is the fallback for blocks without an id. */
     let target: { id: string | null; index: number; isBelow: boolean } | null = null
+    const dragging = new AbortController()
     grip.setPointerCapture(down.pointerId)
 
     const onMove = (event: globalThis.PointerEvent): void => {
       if (!hasMoved.current && Math.abs(event.clientY - down.clientY) < DRAG_THRESHOLD) return
       hasMoved.current = true
       grip.classList.add('handle-dragging')
-      const scroller = scrollerOf(grip)
+      const scroller = grip.closest('.plan-main') ?? document.documentElement
       const { top, bottom } = scroller.getBoundingClientRect()
       if (event.clientY < top + AUTOSCROLL_MARGIN) scroller.scrollBy(0, -SCROLL_STEP)
       if (event.clientY > bottom - AUTOSCROLL_MARGIN) scroller.scrollBy(0, SCROLL_STEP)
@@ -52,10 +48,7 @@ export function useBlockDrag(
     const end = (): void => {
       indicator.remove()
       grip.classList.remove('handle-dragging')
-      grip.removeEventListener('pointermove', onMove)
-      grip.removeEventListener('pointerup', drop)
-      grip.removeEventListener('pointercancel', end)
-      removeEventListener('keydown', cancelOnEscape, true)
+      dragging.abort()
     }
     const drop = (): void => {
       end()
@@ -75,10 +68,11 @@ export function useBlockDrag(
       event.stopPropagation()
       end()
     }
-    grip.addEventListener('pointermove', onMove)
-    grip.addEventListener('pointerup', drop)
-    grip.addEventListener('pointercancel', end)
-    addEventListener('keydown', cancelOnEscape, true)
+    const { signal } = dragging
+    grip.addEventListener('pointermove', onMove, { signal })
+    grip.addEventListener('pointerup', drop, { signal })
+    grip.addEventListener('pointercancel', end, { signal })
+    addEventListener('keydown', cancelOnEscape, { signal, capture: true })
   }
 
   return { onPointerDown, wasDragged: () => hasMoved.current }

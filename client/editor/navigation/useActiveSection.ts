@@ -19,12 +19,6 @@ function currentHeadings(editor: Editor, blocks: ReadonlyMap<unknown, BlockId>):
   return headings
 }
 
-/** Binary search for the last heading that is reached. */
-const lastReached = (
-  headings: readonly Heading[],
-  isReached: (heading: Heading) => boolean,
-): BlockId | null => headings[countLeading(headings, isReached) - 1]?.block ?? null
-
 /**
  * Scroll spy: the last section whose heading has reached the upper viewport. The first at the top, the last at the
  * bottom, null without headings.
@@ -54,9 +48,8 @@ export function useActiveSection(editor: Editor | null, plan: Plan | null): Bloc
       const isEnd = scroller.scrollTop > 0 && scroller.scrollTop + height >= scroller.scrollHeight - 2
       const line = isEnd ? top + height : top + height * ACTIVE_FRACTION
       const headings = currentHeadings(editor, blocks)
-      const reached =
-        scroller.scrollTop > 0 ? lastReached(headings, (heading) => topOf(heading) <= line) : null
-      setActive(reached ?? headings[0]?.block ?? null)
+      const reached = scroller.scrollTop > 0 ? countLeading(headings, (one) => topOf(one) <= line) : 0
+      setActive(headings[Math.max(0, reached - 1)]?.block ?? null)
     }
     const scheduleUpdate = (): void => {
       cancelAnimationFrame(frame)

@@ -2,9 +2,10 @@ import { Toolbar } from '@base-ui/react/toolbar'
 import { useMediaQuery } from '@base-ui/react/unstable-use-media-query'
 import type { Editor } from '@tiptap/core'
 import { Baseline, Check, ChevronDown, Ellipsis, type LucideIcon, Quote } from 'lucide-react'
-import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import { useMessages } from '../../i18n/messages.ts'
 import { ariaKeys, keysLabel } from '../../lib/shortcuts.ts'
+import { useListener } from '../../lib/useListener.ts'
 import { useShortcut } from '../../lib/useShortcut.ts'
 import { Menu, MenuItem } from '../../ui/Menu.tsx'
 import { Toast, useToast } from '../../ui/Toast.tsx'
@@ -13,7 +14,7 @@ import { toolbarWords } from '../messages/toolbar.ts'
 import { BlockStyleMenu } from './BlockStyles.tsx'
 import { FindBar } from './FindBar.tsx'
 import { ToolButton, ToolButtons } from './ToolButton.tsx'
-import { onToolRequest } from './toolRequest.ts'
+import { toolEvent } from './toolRequest.ts'
 import { type FormatTool, useFormatTools } from './useFormatTools.ts'
 import { WordCount } from './WordCount.tsx'
 import './toolbar.css'
@@ -113,14 +114,8 @@ export function FormatBar({ editor, editable }: { editor: Editor; editable: bool
     // So that Ctrl+Z works at once.
     if (!isPhone) editor.view.focus()
   }
-  const onFind = useEffectEvent(openFind)
-  const onConvert = useEffectEvent(convert)
-  useEffect(() => {
-    const stop = new AbortController()
-    onToolRequest('find', () => onFind(), stop.signal)
-    onToolRequest('fullWidth', () => onConvert(), stop.signal)
-    return () => stop.abort()
-  }, [])
+  useListener([toolEvent('find')], openFind)
+  useListener([toolEvent('fullWidth')], convert)
   return (
     <section ref={section} aria-label={words.tools}>
       {!isPhone && (

@@ -32,7 +32,7 @@ export function TableTools({ editor, onChoosing }: { editor: Editor; onChoosing:
   })
   const { thisColumn } = useMessages(columnWords)
   const role = useEditorState({ editor, selector: ({ editor: now }) => currentColumnRole(now.state) })
-  const tools = [
+  const tools: { name: string; className?: string | undefined; run: () => void }[] = [
     { name: words.rowAbove, run: () => editor.chain().focus().addRowBefore().run() },
     { name: words.rowBelow, run: () => editor.chain().focus().addRowAfter().run() },
     { name: words.columnBefore, run: () => editor.chain().focus().addColumnBefore().run() },
@@ -41,6 +41,11 @@ export function TableTools({ editor, onChoosing }: { editor: Editor; onChoosing:
     { name: words.rowDelete, run: () => editor.chain().focus().deleteRow().run() },
     { name: words.columnDelete, run: () => editor.chain().focus().deleteColumn().run() },
     { name: words.tableDelete, run: () => editor.chain().focus().deleteTable().run() },
+    ...CELL_TOOLS.filter((_, index) => possible[index]).map(({ name, command, isForTouch }) => ({
+      name: cellWords[name],
+      className: isForTouch && 'touch-only',
+      run: () => asOneUndo(editor, () => editor.commands.command(command)),
+    })),
   ]
   return (
     <div
@@ -49,26 +54,16 @@ export function TableTools({ editor, onChoosing }: { editor: Editor; onChoosing:
       aria-label={words.tableTools}
       onClickCapture={() => addMissingCells(editor.view)}
     >
-      {tools.map(({ name, run }) => (
+      {tools.map(({ name, className, run }) => (
         <button
           key={name}
           type="button"
+          className={className}
           // A press must not take the focus, or a phone's keyboard goes away.
           onMouseDown={(event) => event.preventDefault()}
           onClick={run}
         >
           {name}
-        </button>
-      ))}
-      {CELL_TOOLS.filter((_, index) => possible[index]).map(({ name, command, isForTouch }) => (
-        <button
-          key={name}
-          type="button"
-          className={isForTouch && 'touch-only'}
-          onMouseDown={(event) => event.preventDefault()}
-          onClick={() => asOneUndo(editor, () => editor.commands.command(command))}
-        >
-          {cellWords[name]}
         </button>
       ))}
       {role !== undefined && (
