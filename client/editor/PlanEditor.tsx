@@ -11,7 +11,7 @@ import { imageView } from './image/ImageView.tsx'
 import { addExtensions, LateExtensions } from './lateExtensions.ts'
 import { DrawOnce } from './layout/drawOnce.ts'
 import { useBlockLink } from './navigation/useBlockLink.ts'
-import { OrdinaryPaste } from './paste/ordinaryPaste.ts'
+import { ordinaryPaste } from './paste/ordinaryPaste.ts'
 import { useReadingPlace } from './navigation/useReadingPlace.ts'
 import { SheetMasthead } from './SheetMasthead.tsx'
 import { CompositionGuard } from './yjs/compositionGuard.ts'
@@ -61,7 +61,7 @@ export function PlanEditor({
     DrawOnce,
     ...(extensions ?? [LateExtensions]),
     // The last extension's handlers run first.
-    OrdinaryPaste.configure({ onTooLong: () => showRefusal(messagesNow(editorWords).tooLongToPaste) }),
+    ordinaryPaste(() => showRefusal(messagesNow(editorWords).tooLongToPaste)),
   ])
   const editorProps = useMemo(
     () => ({

@@ -1,4 +1,4 @@
-import { type Editor, Extension } from '@tiptap/core'
+import type { Editor, Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { PluginKey, Selection } from '@tiptap/pm/state'
 import { Decoration, DecorationSet } from '@tiptap/pm/view'

@@ -2,7 +2,7 @@
  * Draws comments over the text, as decorations and never as marks in it: the highlights move with the
  * typing, and are looked up again from their anchors when the typing pauses.
  */
-import { type Editor, Extension } from '@tiptap/core'
+import type { Editor, Extension } from '@tiptap/core'
 import { type EditorState, PluginKey } from '@tiptap/pm/state'
 import { DecorationSet, type EditorView } from '@tiptap/pm/view'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'

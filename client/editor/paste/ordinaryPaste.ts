@@ -1,6 +1,5 @@
-import { Extension } from '@tiptap/core'
+import type { Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
-import { Plugin } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
 import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
@@ -10,6 +9,7 @@ import { typedPlanOf } from '../readings/typedPlan.ts'
 import { undoManagerOf } from '../yjs/binding.ts'
 import { pasteEntries } from './entries.ts'
 import { MAX_PASTED_CELLS, visibleHtml } from './visibleHtml.ts'
+import { pluginExtension } from '../pluginExtension.ts'
 
 export type Pasted = { text: string; html: string }
 
@@ -47,38 +47,30 @@ export const clipboardContent = (event: ClipboardEvent): Pasted => ({
 export const beforeUnreadPaste = new WeakMap<EditorView, Node>()
 
 /** What holds for every paste, also before the reader has loaded: limits, no hidden text, and a new undo step. */
-export const OrdinaryPaste = Extension.create<{ onTooLong: () => void }>({
-  name: 'ordinaryPaste',
-  addProseMirrorPlugins() {
-    const { editor } = this
-    const { onTooLong } = this.options
-    return [
-      new Plugin({
-        props: {
-          handleDOMEvents: {
-            paste: (_view, event) => {
-              if (!isTooLong(clipboardContent(event))) return false
-              event.preventDefault()
-              onTooLong()
-              return true
-            },
-          },
-          transformPastedHTML: visibleHtml,
-          transformPastedText: visibleText,
-          handlePaste: (view, _event, { content }) => {
-            const { state } = view
-            if (content.content.some((node) => isTooDeep(node, state.selection.$from.depth + 1))) {
-              onTooLong()
-              return true
-            }
-            undoManagerOf(state)?.stopCapturing()
-            if (typedPlanOf(state) !== undefined) return false
-            if (!content.content.some(isHeadingLine) && pasteEntries(editor, content.content)) return true
-            if (content.childCount > 1 && !beforeUnreadPaste.has(view)) beforeUnreadPaste.set(view, state.doc)
-            return false
-          },
+export const ordinaryPaste = (onTooLong: () => void): Extension =>
+  pluginExtension('ordinaryPaste', (editor) => ({
+    props: {
+      handleDOMEvents: {
+        paste: (_view, event) => {
+          if (!isTooLong(clipboardContent(event))) return false
+          event.preventDefault()
+          onTooLong()
+          return true
         },
-      }),
-    ]
-  },
-})
+      },
+      transformPastedHTML: visibleHtml,
+      transformPastedText: visibleText,
+      handlePaste: (view, _event, { content }) => {
+        const { state } = view
+        if (content.content.some((node) => isTooDeep(node, state.selection.$from.depth + 1))) {
+          onTooLong()
+          return true
+        }
+        undoManagerOf(state)?.stopCapturing()
+        if (typedPlanOf(state) !== undefined) return false
+        if (!content.content.some(isHeadingLine) && pasteEntries(editor, content.content)) return true
+        if (content.childCount > 1 && !beforeUnreadPaste.has(view)) beforeUnreadPaste.set(view, state.doc)
+        return false
+      },
+    },
+  }))
