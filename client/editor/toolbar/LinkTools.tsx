@@ -1,4 +1,5 @@
 import type { Editor } from '@tiptap/core'
+import type { Transaction } from '@tiptap/pm/state'
 import { useEffect, useState } from 'react'
 import { editorWords } from '../messages/editor.ts'
 import { commonWords } from '../../i18n/common.ts'
@@ -7,7 +8,6 @@ import { LinkForm } from './LinkForm.tsx'
 import { isFigureLink, mayLink } from '#shared/text/mayLink.ts'
 import { Popover } from '../../ui/Popover.tsx'
 import type { DraftHolder } from '../../ui/useDraft.ts'
-import { useEditorEvent } from '../commands/useEditorEvent.ts'
 
 /** A press that moves less than this, in pixels, is a click. */
 const SLACK = 4
@@ -22,7 +22,6 @@ export function LinkTools({ editor, journal }: { editor: Editor; journal: DraftH
   // Closing at once would remove the address before the browser follows it.
   const closeAfterClick = (): void => void setTimeout(close)
 
-  useEditorEvent(editor, 'transaction', ({ transaction }) => transaction.docChanged && close())
   useEffect(() => {
     if (editor.isDestroyed) return undefined
     const { dom } = editor.view
@@ -37,11 +36,16 @@ export function LinkTools({ editor, journal }: { editor: Editor; journal: DraftH
       setEdited(false)
       setLink(isPlain && mayLink(found?.href ?? '') ? found : null)
     }
+    const onTransaction = ({ transaction }: { transaction: Transaction }): void => {
+      if (transaction.docChanged) setLink(null)
+    }
     dom.addEventListener('mousedown', onPress)
     dom.addEventListener('click', onClick)
+    editor.on('transaction', onTransaction)
     return () => {
       dom.removeEventListener('mousedown', onPress)
       dom.removeEventListener('click', onClick)
+      editor.off('transaction', onTransaction)
     }
   }, [editor])
 
