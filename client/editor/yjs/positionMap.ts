@@ -8,6 +8,8 @@ const MIN_MATCH = 3
 
 type TextBlock = { id: unknown; text: string; start: number }
 
+const keyOf = ({ id, text }: TextBlock): string => `${String(id)} ${text}`
+
 function textBlocks(doc: Node): TextBlock[] {
   const blocks: TextBlock[] = []
   doc.descendants((node, position, parent) => {
@@ -31,7 +33,6 @@ export class PositionMap {
 
   constructor(before: Node, after: Node) {
     this.before = textBlocks(before)
-    const keyOf = ({ id, text }: TextBlock): string => `${String(id)} ${text}`
     const byKey = Map.groupBy(this.before, keyOf)
     for (const block of textBlocks(after)) {
       const old = byKey.get(keyOf(block))?.shift()
