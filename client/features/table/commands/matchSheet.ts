@@ -2,7 +2,6 @@
 import { isTotalRow, parseMoney } from '#shared/reading/reader/values.ts'
 import { matchRowsWithEvidence, type MatchableRow } from '#shared/reading/reader/matchRows.ts'
 import type { DataColumn } from '../cursor.ts'
-import { gridLinesOf, actionableRows } from '../lines.ts'
 import type { ShownGroup, ShownRow } from '../rows.ts'
 import { type CopiedCells, copyOf, exportedTitle, typedForm } from './cellValues.ts'
 import type { CopiedCell } from './clipboardFormats.ts'
@@ -43,7 +42,7 @@ const pastedRow = (own: PastedRow): Pasted => ({
 
 /** The table's rows as the sheet knows them. A colleague may have renamed, moved or deleted one since it was copied. */
 function knownRows(
-  { grid, typed }: TableCommand,
+  { table, typed }: TableCommand,
   pasted: readonly Pasted[],
   copied: CopiedCells | null,
   isExport: boolean,
@@ -65,10 +64,9 @@ function knownRows(
       return title !== undefined && titles.has(typedForm(title.words, 'title', typed))
     }),
   )
-  const rows = actionableRows(gridLinesOf(grid.groups))
-  const ids = new Set(rows.map(({ id }) => id))
+  const ids = new Set(table.map(({ id }) => id))
   return [
-    ...rows.map((row) => known(row, copies.get(row.id))),
+    ...table.map((row) => known(row, copies.get(row.id))),
     ...[...copies].flatMap(([id, copy]) => (ids.has(id) ? [] : known(undefined, copy))),
   ]
 }
@@ -91,19 +89,18 @@ function withoutRepeats(pasted: readonly Pasted[], byTitle: ReadonlyMap<string, 
 }
 
 function expectedRows(
-  { grid }: TableCommand,
+  { grid, table }: TableCommand,
   named: readonly ShownRow[],
   count: number,
   copied: CopiedCells | null,
 ): readonly ShownRow[] {
-  const all = actionableRows(gridLinesOf(grid.groups))
   const { rows: selected } = grid.selection
   const sources = [
-    named.length > 0 ? all.filter(({ id }) => copied?.get(id)?.has('title')) : [],
+    named.length > 0 ? table.filter(({ id }) => copied?.get(id)?.has('title')) : [],
     selected.length > 1 || count === 1 ? selected : [],
   ]
   const source = sources.find((rows) => rows.length > 0 && named.every((row) => rows.includes(row)))
-  return source ?? all
+  return source ?? table
 }
 
 /** The number of filled cells that a pasted row shares with a row of the table. */

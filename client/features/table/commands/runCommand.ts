@@ -9,6 +9,7 @@ import { typedPlanOf, type TypedPlanState } from '../../../editor/readings/typed
 import { newBlockId } from '../../../editor/schema/ids.ts'
 import { messagesNow } from '../../../i18n/messages.ts'
 import type { GridContext } from '../gridContext.ts'
+import { actionableRows, gridLinesOf } from '../lines.ts'
 import type { ShownRow } from '../rows.ts'
 import { commandWords } from './messages.ts'
 
@@ -22,6 +23,8 @@ export type TableCommand = {
   grid: GridContext
   /** The text as the editor has it now, to which the operations refer. */
   typed: TypedPlanState
+  /** The rows on the screen that a command can act on. */
+  table: readonly ShownRow[]
   /** Each of these rows in `typed`. It refuses if one is gone. */
   latest: (rows: readonly ShownRow[]) => ShownRow[]
   /** Writes the operations as one undo step, and returns the grid as it is drawn afterwards. */
@@ -63,7 +66,7 @@ export function runCommand(drawn: () => GridContext, command: (context: TableCom
     return drawn()
   }
   try {
-    const status = command({ grid, typed, latest, commit })
+    const status = command({ grid, typed, table: actionableRows(gridLinesOf(grid.groups)), latest, commit })
     // The item of a scheme is named by the plan's title, and a command has no preview that would say so.
     const title = typedPlanOf(editor.state)?.plan.title
     notices.show(status, title && title !== typed.plan.title ? [words.retitled(title)] : [])

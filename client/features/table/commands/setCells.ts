@@ -8,7 +8,7 @@ import { peopleOf } from '../../fieldEditor/offers.ts'
 import { type OpenedEntry, openEntry } from '../../fieldEditor/openEntry.ts'
 import { changesOfCell, isEditable } from '../cellFields.ts'
 import type { DataColumn } from '../cursor.ts'
-import { gridLinesOf, actionableRows } from '../lines.ts'
+import { gridLinesOf } from '../lines.ts'
 import type { ShownRow } from '../rows.ts'
 import {
   type CellAssignment,
@@ -23,14 +23,13 @@ import { type TableCommand, Refused, rowRefOf, type RowOperation } from './runCo
 
 export const columnName = (column: DataColumn): string => TABLE_WORDS[currentLanguage()].columns[column]
 
+type ValueCheck = (title: string, column: DataColumn, value: string) => void
+
 /** Makes a check that refuses another column's value. Words that the column already has somewhere are its own. */
-export function valueCheck({
-  grid,
-}: TableCommand): (title: string, column: DataColumn, value: string) => void {
+export function valueCheck({ grid, table }: TableCommand): ValueCheck {
   const people = new Set(peopleOf(grid.members, grid.typed.plan))
-  const rows = actionableRows(gridLinesOf(grid.groups))
   const known = new Map(
-    grid.columns.map((one) => [one, new Set(rows.map((row) => shownCellWords(row, one)))]),
+    grid.columns.map((one) => [one, new Set(table.map((row) => shownCellWords(row, one)))]),
   )
   return (title, column, value) => {
     if (!known.get(column)?.has(value) && isMisplaced(value, column, people))

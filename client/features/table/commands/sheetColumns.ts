@@ -6,7 +6,6 @@ import { TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { currentLanguage } from '../../../i18n/language.ts'
 import { messagesNow } from '../../../i18n/messages.ts'
 import { type DataColumn, dataColumns } from '../cursor.ts'
-import { gridLinesOf, actionableRows } from '../lines.ts'
 import type { ShownGroup, ShownRow } from '../rows.ts'
 import { newRowIn } from '../useCellEditing.tsx'
 import { typedForm } from './cellValues.ts'
@@ -133,18 +132,17 @@ export function titledSheet(
   sheet: ClipboardSheet,
   group: ShownGroup | null,
 ): TitledSheet | null {
-  const { grid, typed } = command
+  const { grid, typed, table } = command
   const header = sheet.find(isHeader)
   if (header) return readRows(command, sheet, header)
-  const rows = actionableRows(gridLinesOf(grid.groups))
-  const byTitle = new Map(rows.map((row) => [typedForm(row.cells.title, 'title', typed), row]))
+  const byTitle = new Map(table.map((row) => [typedForm(row.cells.title, 'title', typed), row]))
   const namedIn = (at: number): ShownRow[] =>
     sheet.flatMap((texts) => (texts[at] && byTitle.get(typedForm(texts[at], 'title', typed))) || [])
   const named = namedIn(0)
   const width = sheetWidth(sheet)
   const isNumbered = sheet.some(([first]) => Number(first) > 0)
   if (named.length === 0 && isNumbered && namedIn(1).length > 0) {
-    const exported = dataColumns(rows.some(({ cells }) => cells.target !== '')).map(columnName)
+    const exported = dataColumns(table.some(({ cells }) => cells.target !== '')).map(columnName)
     return readRows(command, sheet, [PRINTED_WORDS[currentLanguage()].number, ...exported])
   }
   const { kind, columns: selected, cursor, rows: chosen } = grid.selection

@@ -3,7 +3,7 @@ import { ceilingOf } from '#shared/plan/plan.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
 import { messagesNow } from '../../../i18n/messages.ts'
 import { openEntry } from '../../fieldEditor/openEntry.ts'
-import { gridLinesOf, actionableRows } from '../lines.ts'
+import { gridLinesOf } from '../lines.ts'
 import type { ShownGroup, ShownRow } from '../rows.ts'
 import { newRowIn } from '../useCellEditing.tsx'
 import {
@@ -48,8 +48,7 @@ export function preparePaste(
   isOwn: boolean,
 ): TitledPaste {
   if (rows.length === 0) throw new Refused(messagesNow(commandWords).noCells)
-  const { typed, grid } = command
-  const table = actionableRows(gridLinesOf(grid.groups))
+  const { typed, table } = command
   const match = matchSheet(command, { ...sheet, rows }, group, copied)
   const paste = { ...sheet, ...match, typed, table, group, copied: isOwn ? null : copied }
   // No answer in the preview would mend a value in the wrong column.
