@@ -19,7 +19,7 @@ type ChangesNoteProps = {
 }
 
 /** Offers 上次看过之后的修改 when the text changed while the user was away. */
-export function ChangesNote({ session, user, editor, onGo }: ChangesNoteProps) {
+export function ChangesNote({ session, user, ...dialog }: ChangesNoteProps) {
   const words = useMessages(changeWords)
   const lastSeen = useMemo(() => new LastSeen(session, user), [session, user])
   useEffect(() => lastSeen.watch(), [lastSeen])
@@ -36,13 +36,7 @@ export function ChangesNote({ session, user, editor, onGo }: ChangesNoteProps) {
         {words.acknowledge}
       </Button>
       {isOpen && (
-        <ChangesDialog
-          session={session}
-          visit={visit}
-          editor={editor}
-          onGo={onGo}
-          onClose={() => setIsOpen(false)}
-        />
+        <ChangesDialog session={session} visit={visit} {...dialog} onClose={() => setIsOpen(false)} />
       )}
     </section>
   )

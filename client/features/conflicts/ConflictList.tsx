@@ -35,15 +35,7 @@ const isDeletion = (kind: OpenConflict['kind'], base: string, version: string): 
 const keepBoth = (doc: Y.Doc, conflict: Conflict): Patch | null =>
   keepingBoth(conflict)?.patch ?? bothOwners(doc, conflict)
 
-export function ConflictList({
-  session,
-  conflicts,
-  user,
-  editable,
-  onGo,
-  onGoToRow,
-  onDecided,
-}: ConflictListProps) {
+export function ConflictList({ session, conflicts, user, editable, ...handlers }: ConflictListProps) {
   const words = useMessages(reviewWords)
   const reading = useMessages(readingWords)
   const names = useUserNames(
@@ -99,9 +91,7 @@ export function ConflictList({
             }
             keepBoth={editable ? keepBoth : undefined}
             choose={(choice, options) => session.decideConflict(conflict.id, choice, options)}
-            onGo={onGo}
-            onGoToRow={onGoToRow}
-            onDecided={onDecided}
+            {...handlers}
           />
         )
       })}

@@ -10,6 +10,7 @@ import type { Decision, SumRole } from '#shared/plan/decisions/decision.ts'
 import { isDrop } from '#shared/plan/decisions/parts.ts'
 import { isDecisionKey } from '#shared/text/decisionKeys.ts'
 import { decisionAt } from '#shared/text/decisions.ts'
+import type { Present } from '#shared/writing/merge/present.ts'
 import type { SumChoice } from '#shared/writing/merge/sumChoice.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { layoutWords } from '../../editor/messages/layout.ts'
@@ -20,6 +21,7 @@ import { reviewWords } from './messages/review.ts'
 import { formatCorrection } from '../fieldEditor/formatCorrection.ts'
 
 type Texts = Pick<Conflict, 'base' | 'ours' | 'theirs' | 'before' | 'after'>
+type ShownConflict = Texts & { subject: string; isField: boolean }
 
 const lookUp = (table: Readonly<Record<string, string>>, key: string): string | undefined =>
   Object.hasOwn(table, key) ? table[key] : undefined
@@ -132,7 +134,7 @@ export function describeConflict(
   conflict: Described,
   language: Language,
   choice: SumChoice | null = null,
-): Texts & { subject: string; isField: boolean } {
+): ShownConflict {
   const { kind, field, base, before, after } = conflict
   const { subjects, sumRoles } = reviewWords[language]
   const alone = { isField: true, before: '', after: '' }
@@ -159,4 +161,16 @@ export function describeConflict(
     before: ellipsis(before, 'startsWith') + before,
     after: after + ellipsis(after, 'endsWith'),
   }
+}
+
+/** Formats a conflict whose passage has changed since. It keeps its subject. */
+export function describePresent(conflict: Conflict, present: Present, language: Language): ShownConflict {
+  const stored = describeConflict(conflict, language)
+  if (stored.isField && present.ours === undefined) return { ...stored, theirs: present.theirs }
+  const { kind, field, base, before, after } = conflict
+  const now = describeConflict(
+    { kind, field, base, before, after, ours: conflict.ours, ...present },
+    language,
+  )
+  return { ...now, subject: stored.subject }
 }

@@ -14,14 +14,14 @@ import { compareTexts } from './compareTexts.ts'
 import { historyWords } from './messages.ts'
 import { useChangeFooters } from './useChangeFooters.tsx'
 
-type VersionChangesProps = {
+export type LiveTextProps = {
   session: PlanSession
-  version: Y.Doc
-  seq: number
   /** The current text, as last published to the panels. */
   blocks: readonly Block[]
+  /** Null if the text is read-only. */
   editor: Editor | null
 }
+type VersionChangesProps = LiveTextProps & { version: Y.Doc; seq: number }
 
 /** What has changed since a version, and who changed it. */
 export function VersionChanges({ session, version, seq, blocks, editor }: VersionChangesProps) {

@@ -1,30 +1,21 @@
-import type { Editor } from '@tiptap/core'
 import { type RefObject, useEffect, useRef, useState } from 'react'
-
-import type { Block } from '#shared/plan/blocks/block.ts'
 import type { VersionRow } from '#shared/wire/history.ts'
 import { openVersion, requestSaveVersion, whenSaved } from './versions.ts'
 import { restoreText } from '../../editor/yjs/restoreText.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { historyWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import type { PlanSession } from '../../sync/planSession.ts'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { useServerData } from '../../ui/useServerData.ts'
 import { Button } from '../../ui/Button.tsx'
 import { NameVersion } from './NameVersion.tsx'
-import { VersionChanges } from './VersionChanges.tsx'
+import { type LiveTextProps, VersionChanges } from './VersionChanges.tsx'
 import { formatDateTime, formatReason, formatWriters } from './versionLabels.ts'
 
-type VersionViewProps = {
-  session: PlanSession
+type VersionViewProps = LiveTextProps & {
   row: VersionRow
-  /** The current text, as last published to the panels. */
-  blocks: readonly Block[]
-  /** Null if the text is read-only. */
-  editor: Editor | null
   now: number
   onName: (name: string) => Promise<void>
   onRestored: () => void
@@ -36,7 +27,7 @@ type VersionViewProps = {
 /** One version: its diff against the current text, and buttons to name or restore it. */
 export function VersionView(props: VersionViewProps) {
   const me = useMe()
-  const { session, row, blocks, editor, now, onName, onRestored, onBack, focusAfter } = props
+  const { session, row, editor, now, onName, onRestored, onBack, focusAfter } = props
   const words = useMessages(historyWords)
   const common = useMessages(commonWords)
   const heading = useRef<HTMLHeadingElement>(null)
@@ -99,15 +90,7 @@ export function VersionView(props: VersionViewProps) {
         </Button>
       )}
       {versionDoc === null && error === null && <p className="soft">{common.loading}</p>}
-      {versionDoc !== null && (
-        <VersionChanges
-          session={session}
-          version={versionDoc}
-          seq={row.seq}
-          blocks={blocks}
-          editor={editor}
-        />
-      )}
+      {versionDoc !== null && <VersionChanges {...props} version={versionDoc} seq={row.seq} />}
       {isConfirming && (
         <ConfirmDialog
           title={words.restoreTitle}
