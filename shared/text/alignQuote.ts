@@ -97,7 +97,9 @@ function chain(runs: readonly Run[], text: string, weights: readonly number[]): 
       const score = last.score + weigh(run, overlap) - GAP_COST - added * INSERTION_COST
       if (score <= run.score) continue
       const cost = added > 1 && text.slice(end, end + added).includes('\n') ? LINE_COST : 0
-      if (score - cost > run.score) Object.assign(run, { score: score - cost, previous: last })
+      if (score - cost <= run.score) continue
+      run.score = score - cost
+      run.previous = last
     }
     open.push(run)
   }
@@ -107,10 +109,10 @@ function chain(runs: readonly Run[], text: string, weights: readonly number[]): 
 function takeChain(end: Run, used: Set<Run>): Run[] {
   const runs: Run[] = []
   for (let run: Run | undefined = end; run && !used.has(run); run = run.previous) {
-    const { previous: last, old, now, length } = run
+    const { previous: last, old, now, length, score } = run
     const overlap = last && !used.has(last) ? overlapOf(last, run) : 0
     used.add(run)
-    runs.push({ ...run, old: old + overlap, now: now + overlap, length: length - overlap })
+    runs.push({ old: old + overlap, now: now + overlap, length: length - overlap, score, previous: last })
   }
   return runs.reverse()
 }

@@ -96,7 +96,7 @@ export const numberAttributes = (number: string): Record<string, string> => ({
 const standingValue = memoize((number) => typedNumber(number)?.value ?? null)
 
 const sameList = (a: readonly number[] | undefined, b: readonly number[] | undefined): boolean =>
-  a === b || a?.join() === b?.join()
+  a === b || (a?.length === b?.length && a?.every((month, at) => month === b?.[at]) === true)
 
 export const sameRun = (a: Block | undefined, b: Block): boolean =>
   a?.kind === b.kind &&

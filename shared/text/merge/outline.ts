@@ -21,16 +21,23 @@ export const outlineLevel = (node: Node): number =>
 export const isHeading = (node: Node): boolean => node.type === NODES.heading
 
 /** The blocks before the first that `stops`. */
-export const until = (nodes: Body, stops: (node: Node, index: number) => boolean): Body =>
-  nodes.some(stops) ? nodes.slice(0, nodes.findIndex(stops)) : nodes
+export function until(nodes: Body, stops: (node: Node, index: number) => boolean): Body {
+  const end = nodes.findIndex(stops)
+  return end < 0 ? nodes : nodes.slice(0, end)
+}
 
 export const monthsAttribute = (node: Node | undefined): unknown =>
   node?.type === NODES.monthlyItem ? (node.attrs['months'] ?? '') : undefined
 
 /** The id of the heading that a block is or is under; '' above the first, and undefined if the block is gone. */
 export const sectionOf = (body: Body, id: string): string | undefined => {
-  const index = body.findIndex((node) => hasId(node, [id]))
-  return index < 0 ? undefined : (firstIds(body.slice(0, index + 1).filter(isHeading)).at(-1) ?? '')
+  const ids = [id]
+  let section = ''
+  for (const node of body) {
+    if (isHeading(node)) section = idsOf(node)[0] ?? section
+    if (hasId(node, ids)) return section
+  }
+  return undefined
 }
 
 export const sectionIdsOf = (body: Body, nodes: Body): string[] => [

@@ -5,6 +5,7 @@ import type { Conventions } from '#shared/reading/reader/values.ts'
 import { withoutStruck } from '#shared/reading/reader/text.ts'
 import type { Entry } from '../fields/entry.ts'
 import { hasBareFigure } from '../fields/row.ts'
+import { type CellBlock, cellBlocksOfTable, mergedAmong } from './tableCells.ts'
 
 type Cell = NonNullable<Block['cell']>
 
@@ -22,11 +23,11 @@ const covers = ({ row, rows = 1 }: Cell, other: number): boolean => row <= other
 const rowsOf = ({ row, rows = 1 }: Cell): number[] => Array.from({ length: rows }, (_, at) => row + at)
 
 /** The table that has only these rows, in ascending order. A merged cell covers those of its rows that are left. */
-function withRowsOnly(cells: readonly Block[], kept: readonly number[]): Block[] {
-  const [isKept, blocks] = [new Set(kept), [] as (Block & { cell: Cell })[]]
+function withRowsOnly(cells: readonly CellBlock[], kept: readonly number[]): Block[] {
+  const [isKept, blocks] = [new Set(kept), [] as CellBlock[]]
   for (const block of cells) {
     const { cell } = block
-    if (cell === undefined || (cell.rows === undefined && !isKept.has(cell.row))) continue
+    if (cell.rows === undefined && !isKept.has(cell.row)) continue
     const row = kept.findIndex((one) => covers(cell, one))
     if (row < 0) continue
     const rows = kept.filter((one) => covers(cell, one)).length
@@ -48,24 +49,21 @@ export function excerptAround(
   hasAllSharers: boolean,
 ): { table: NonNullable<Entry['table']>; block: Block; row: CellContext } | null {
   const { id, cell: own } = all[at] ?? {}
-  const isInTable = ({ cell }: Block): boolean => cell !== undefined && cell.table === own?.table
-  const [start, end] = [all.findIndex(isInTable), all.findLastIndex(isInTable) + 1]
-  if (own === undefined || (all[end - 1]?.cell?.row ?? 0) < MIN_ROWS) return null
-  const cells = all.slice(start, end)
+  const cells = cellBlocksOfTable(all, own?.table)
+  if (own === undefined || (cells.at(-1)?.cell.row ?? 0) < MIN_ROWS) return null
+  const start = all.findIndex((one) => one === cells[0])
   // The row may repeat the time of one far above it.
-  const dated = cells.findLast(
-    ({ cell, text }) => cell && cell.row <= own.row && text.trim() === expected.words,
-  )
+  const dated = cells.findLast(({ cell, text }) => cell.row <= own.row && text.trim() === expected.words)
   // One bare figure in the column of sums makes a new sum bare too.
-  const sums = cells.find((one) => one.id === expected.amountCell)?.cell?.column
-  const bare = cells.find((one) => one.cell?.column === sums && hasBareFigure(one))
-  const merged = cells.map(({ cell }) => cell).filter((cell): cell is Cell => cell?.rows !== undefined)
+  const sums = cells.find((one) => one.id === expected.amountCell)?.cell.column
+  const bare = cells.find((one) => one.cell.column === sums && hasBareFigure(one))
+  const merged = mergedAmong(cells).map(({ cell }) => cell)
   const shared = hasAllSharers ? merged.filter((cell) => covers(cell, own.row)) : []
   const near = [{ ...own, row: own.row - 1, rows: ROWS_BELOW + 2 }, own, ...shared].flatMap(rowsOf)
   const top = Math.min(...near)
   const kept = new Set([
     ...Array(TOP_ROWS).keys(),
-    ...[dated, bare].flatMap((one) => one?.cell?.row ?? []),
+    ...[dated, bare].flatMap((one) => one?.cell.row ?? []),
     // A merged task has the values of the row in which it starts.
     ...merged.filter((cell) => cell.column === own.column && covers(cell, top)).map(({ row }) => row),
     ...near,

@@ -11,7 +11,6 @@ import { goesByMonth } from './schedule.ts'
 import { serialColumn } from './serials.ts'
 import {
   addRow,
-  cellBlocksOfTable,
   deleteRow,
   endRow,
   ownSubheading,
@@ -20,12 +19,13 @@ import {
   type TaskCell,
   taskCellsNow,
 } from './tableRows.ts'
+import { cellBlocksOfTable, type CellBlock, mergedAmong } from '../change/tableCells.ts'
 import type { WorkingCopy } from '../change/workingCopy.ts'
 
 type Place = Reorder['place']
 
-const mergedIn = (copy: WorkingCopy, table: number): ReturnType<typeof cellBlocksOfTable> =>
-  cellBlocksOfTable(copy.blocks, table).filter(({ cell }) => cell.rows !== undefined)
+const mergedIn = (copy: WorkingCopy, table: number): readonly CellBlock[] =>
+  mergedAmong(cellBlocksOfTable(copy.blocks, table))
 
 const hasEmptyTime = (copy: WorkingCopy, { row }: TaskCell): boolean =>
   row.timeCell !== null && row.words !== '' && copy.block(row.timeCell)?.text === ''
@@ -125,7 +125,7 @@ function copyToMonth(
     if (source?.text && source.id !== own.row.timeCell)
       copy.apply({ type: 'copy', block: added.id, at: 0, source: source.id, from: 0, to: source.text.length })
   }
-  const now = taskCellsNow(copy, own.cell.table)
+  const now = taskCellsNow(copy, own.cell.table, own.cell.row)
   const left = now.find(({ block }) => block.id === own.block.id)
   if (left) removeRow(copy, now, left)
   return id

@@ -2,7 +2,7 @@
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { rewriteCell } from '../entries/editEntry.ts'
-import { cellBlocksOfTable } from './tableRows.ts'
+import { cellBlocksOfTable } from '../change/tableCells.ts'
 import type { WorkingCopy } from '../change/workingCopy.ts'
 
 const HEADER = /^(?:序\s*[号號]?|[编編][号號]|[项項]次|no\.?|#|s\/n)$/iu

@@ -6,6 +6,7 @@ import { rewriteCell } from '../entries/editEntry.ts'
 import { monthsInWords, UNDECIDED } from '../fields/fieldWords.ts'
 import { monthsLike } from '../fields/monthsLike.ts'
 import { rankOf } from './schedule.ts'
+import { cellBlocksOfTable, mergedAmong } from '../change/tableCells.ts'
 import type { ReadText, WorkingCopy } from '../change/workingCopy.ts'
 
 type Cell = NonNullable<Block['cell']>
@@ -18,23 +19,15 @@ export const taskCellsOf = ({ text }: ReadText, table: number | undefined): Task
     return block.cell && row?.holds === 'tasks' ? { block, cell: block.cell, row } : []
   })
 
-/** The same for the text as it is now, without reading it again. */
-export function taskCellsNow(copy: WorkingCopy, table: number | undefined): TaskCell[] {
+/** The same for the text as it is now, from the row `first` on, without reading it again. */
+export function taskCellsNow(copy: WorkingCopy, table: number | undefined, first = 0): TaskCell[] {
   const [rowOf, tasks] = [copy.rowsNow(), [] as TaskCell[]]
-  for (const block of copy.blocks) {
-    const row = block.cell && block.cell.table === table ? rowOf(block.id) : undefined
-    if (block.cell && row?.holds === 'tasks') tasks.push({ block, cell: block.cell, row })
+  for (const block of cellBlocksOfTable(copy.blocks, table)) {
+    const row = block.cell.row < first ? undefined : rowOf(block.id)
+    if (row?.holds === 'tasks') tasks.push({ block, cell: block.cell, row })
   }
   return tasks
 }
-
-export const cellBlocksOfTable = (
-  blocks: readonly Block[],
-  table: number | undefined,
-): (Block & { cell: Cell })[] =>
-  blocks.filter(
-    (block): block is Block & { cell: Cell } => block.cell !== undefined && block.cell.table === table,
-  )
 
 export const endRow = ({ row, rows = 1 }: Cell): number => row + rows
 
@@ -72,7 +65,9 @@ export function insertRow(
 ): Block[] {
   const { table = 0 } = like.cell ?? {}
   const all = cellBlocksOfTable(copy.blocks, table)
-  const spanning = all.filter(({ cell }) => cell.row < row && (row < endRow(cell) || cell === joins))
+  const spanning = mergedAmong(all).filter(
+    ({ cell }) => cell.row < row && (row < endRow(cell) || cell === joins),
+  )
   const width = all.reduce((most, { cell }) => Math.max(most, cell.column + (cell.columns ?? 1)), 0)
   const cells = Array.from({ length: width }, (_, column): Block[] =>
     spanning.some(({ cell }) => covers(cell, column))
@@ -130,7 +125,7 @@ export function deleteRow(copy: WorkingCopy, id: BlockId): void {
     for (const one of all) rewriteCell(copy, one.id, '')
     return
   }
-  for (const { id: block, cell } of all)
+  for (const { id: block, cell } of mergedAmong(all))
     if (cell.row < row && endRow(cell) > row)
       copy.apply({ type: 'set', block, attributes: { rows: (cell.rows ?? 1) - 1 } })
   copy.apply({ type: 'removeRow', block: id, row })
