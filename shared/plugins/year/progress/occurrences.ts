@@ -3,6 +3,7 @@ import type { DateSpan } from '#shared/record/progress/baseline.ts'
 import type { ProgressRow, Work } from './rows.ts'
 import type { RowContext, WorkSource } from './sources.ts'
 import type { Report, RowChange } from '#shared/record/progress/state.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
 
 export const lastStatus = (reports: readonly Report[]): Report | null =>
   reports.findLast(({ status }) => status !== undefined) ?? null
@@ -76,6 +77,7 @@ export function workOfSource(
       due: dueOf(deciding, deadline, change),
       status: statusReport?.status ?? 'not-started',
       statusReport,
+      spent: sum(reports.map(({ spent }) => spent)),
       reports,
     }
   })

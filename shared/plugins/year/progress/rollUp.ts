@@ -1,3 +1,4 @@
+import type { EventId } from '#shared/plan/ids.ts'
 import type { Baseline, Closed } from '#shared/record/progress/baseline.ts'
 import type { WorkStatus } from '#shared/record/progress/events.ts'
 import { goalRows } from './goalRows.ts'
@@ -20,6 +21,7 @@ export type YearBudget = {
   /** Set if the plan was adopted with undecided sums that could change `planned`. */
   isUndecided?: true
   spent: number
+  sources: EventId[]
 }
 
 /** A report of money spent. `total` is the running total. */
@@ -89,6 +91,7 @@ function budgetOf(baseline: Baseline, state: ProgressState, ledger: readonly Led
     ...(leftOut > 0 && { leftOut }),
     ...(baseline.undecided === basis && { isUndecided: true }),
     spent: sum(ledger.map(({ amount }) => amount)),
+    sources: ledger.map(({ report }) => report.id),
   }
 }
 

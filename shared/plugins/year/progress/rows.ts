@@ -31,6 +31,7 @@ export type Work = {
   status: WorkStatus
   /** The report that set the status, with its date and reason. It may be one on the whole row. */
   statusReport: Report | null
+  spent: number
   reports: Report[]
 }
 

@@ -25,10 +25,13 @@ export type ScoreRow = Columns & {
   reports: Report[]
 }
 
+/** A column's total is null while the column is empty. */
+export type ScoreGroup = { name: string; rows: ScoreRow[]; total: Columns }
+
 export type ScoreSheet = {
   /** Group by group. */
   rows: ScoreRow[]
-  /** A column's total is null while the column is empty. */
+  groups: ScoreGroup[]
   total: Columns
   /** Taken off the sheet by the chair. */
   removed: ScoreRow[]
@@ -111,8 +114,14 @@ export function scoreSheet({ title, criteria }: Baseline, state: ProgressState):
   ]
   const isRemoved = ({ key }: { key: string }): boolean => state.sheet.get(key)?.removed === true
   const kept = all.filter((row) => !isRemoved(row))
+  const groups = [...Map.groupBy(kept, ({ group }) => group)].map(([name, rows]) => ({
+    name,
+    rows,
+    total: scoreColumnTotals(rows),
+  }))
   return {
-    rows: [...Map.groupBy(kept, ({ group }) => group).values()].flat(),
+    rows: groups.flatMap(({ rows }) => rows),
+    groups,
     total: scoreColumnTotals(kept),
     removed: all.filter(isRemoved),
     superseded: read.filter((row) => row.superseded && !isRemoved(row)).map(({ key }) => key),
