@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { mayInvite } from '#shared/record/permissions.ts'
 import { BackupStatus } from '../backups.ts'
+import { Empty } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
 
 /** Clocks that differ by less agree. A wrong time zone stays below it. */
@@ -48,7 +49,7 @@ export const serverApi = {
     summary: 'Confirm that the server’s clock is right although the record has later events',
     auth: 'session',
     role: mayInvite,
-    response: z.object({}),
+    response: Empty,
   },
   openSettings: {
     method: 'POST',
@@ -57,6 +58,6 @@ export const serverApi = {
     auth: 'session',
     whileMoving: true,
     role: mayInvite,
-    response: z.object({}),
+    response: Empty,
   },
 } as const satisfies RouteGroup

@@ -16,7 +16,7 @@ const BEHAVIOURS = [
   'alignment',
   'indent',
   'pages',
-  'columnWidths',
+  'columnAttributes',
   'writableCells',
   'uniqueID',
   'typedPlan',
