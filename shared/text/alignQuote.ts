@@ -144,34 +144,46 @@ function rangeIn(runs: readonly Run[], text: string, quote: TextRange): TextRang
  */
 export function alignQuote(
   source: { text: string },
+  words: QuoteWithSides,
+  least: number,
+): Iterable<QuoteAlignment> | null {
+  const runs = sharedRuns(source, words.before + words.quote + words.after)
+  return runs && alignments(source.text, runs, words, least)
+}
+
+/** In a long list every line may resemble the quote, so a place is worked out only when it is asked for. */
+function* alignments(
+  text: string,
+  runs: readonly Run[],
   { before, quote, after }: QuoteWithSides,
   least: number,
-): QuoteAlignment[] | null {
+): Generator<QuoteAlignment> {
   const pattern = before + quote + after
-  const runs = sharedRuns(source, pattern)
-  if (runs === null) return null
   const weights = [0]
   for (let at = 0; at < pattern.length; at++)
     weights.push((weights[at] ?? 0) + textWeight(pattern.charAt(at)))
-  chain(runs, source.text, weights)
+  chain(runs, text, weights)
   const own = { from: before.length, to: before.length + quote.length }
   const upTo = (at: number): number => weights[Math.min(own.to, Math.max(own.from, at))] ?? 0
   const [size, total] = [textWeight(quote), textWeight(pattern)]
   const ends = runs.filter(({ score }) => score >= least * size).sort((a, b) => b.score - a.score)
   const used = new Set<Run>()
   const found: QuoteAlignment[] = []
-  const isTaken = new Uint8Array(source.text.length)
+  const isTaken = new Uint8Array(text.length)
   for (const end of ends) {
+    // No place scores more than its chain's end.
+    while (found[0] && found[0].score >= end.score) yield* found.splice(0, 1)
     const all = takeChain(end, used)
     const [first] = all
     if (first === undefined) continue
     const score = end.score - first.score + textWeight(pattern.slice(first.old, first.old + first.length))
     const kept = all.reduce((sum, { old, length }) => sum + upTo(old + length) - upTo(old), 0) / size
     if (score < least * size || Math.max(kept, score / total) < least) continue
-    const { from, to } = rangeIn(all, source.text, own)
+    const { from, to } = rangeIn(all, text, own)
     if (from >= to || isTaken.subarray(from, to).includes(1)) continue
     isTaken.fill(1, from, to)
-    found.push({ from, to, start: first.now, skipped: first.old, score, share: score / total, kept })
+    const place = { from, to, start: first.now, skipped: first.old, score, share: score / total, kept }
+    found.splice(found.findLastIndex((one) => one.score >= score) + 1, 0, place)
   }
-  return found.sort((a, b) => b.score - a.score)
+  yield* found
 }

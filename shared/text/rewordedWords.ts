@@ -42,15 +42,24 @@ const linesOf = memoizeWeak((search: SearchText) => {
   return { passages, starts, text: `\n${passages.map(({ text }) => text).join('\n')}\n` }
 })
 
-function matchesOf(search: SearchText, anchor: Anchor): Match[] | undefined {
+/** The best `most` matches that are `isWanted`. */
+function matchesOf(
+  search: SearchText,
+  anchor: Anchor,
+  most = Infinity,
+  isWanted: (place: TextRange) => boolean = () => true,
+): Match[] | undefined {
   const [lines, old] = [linesOf(search), bareQuote(anchor)]
-  if (old.quote === '') return undefined
-  return alignQuote(lines, old, HALF)?.flatMap((one) => {
+  const places = old.quote === '' ? null : alignQuote(lines, old, HALF)
+  if (places === null) return undefined
+  const matches: Match[] = []
+  for (const one of places) {
     const { passage } = spanOf(lines, one).from
     const block = lines.passages[passage]?.block
-    if (block === undefined || search.twins.has(passage)) return []
-    return Object.assign(one, { words: lines.text.slice(one.from, one.to), passage, block })
-  })
+    if (block === undefined || search.twins.has(passage) || !isWanted(one)) continue
+    if (matches.push({ ...one, words: lines.text.slice(one.from, one.to), passage, block }) === most) break
+  }
+  return matches
 }
 
 /** Where a spot is in `linesOf`. */
@@ -61,10 +70,8 @@ const offsetOf = (search: SearchText, { passage, offset }: Spot): number =>
 /** The `lookAlikes` of an anchor that is made on `own`. */
 export function lookAlikesOf(search: SearchText, anchor: Anchor, own: SpotSpan): LookAlikes | undefined {
   const [start, end] = [offsetOf(search, own.from), offsetOf(search, own.to)]
-  return matchesOf(search, anchor)
-    ?.filter(({ from, to }) => to <= start || end <= from)
-    .slice(0, MAX_OTHERS)
-    .map(({ block, score }) => ({ block, score }))
+  const others = matchesOf(search, anchor, MAX_OTHERS, ({ from, to }) => to <= start || end <= from)
+  return others?.map(({ block, score }) => ({ block, score }))
 }
 
 /** Where a split or a join leaves a block's words. A line that was joined to the one above starts inside it. */

@@ -31,8 +31,9 @@ export function findBlocks(body: Body, change: StoredChange): FoundBlocks {
     const below = body[index + 1 + unknownBehind(index).length]
     return before === undefined || (below === undefined ? before.length === 0 : hasId(below, following))
   }
-  const near = body.flatMap((node, index) => {
-    if (cell === null && !hasId(node, ids)) return []
+  const own = cell === null ? byIds().blocks : body
+  const near = own.flatMap((node) => {
+    const index = body.indexOf(node)
     return isEnclosed(index) || hasId(body[index - 1], [...after, ...ids])
       ? [node, ...unknownBehind(index)]
       : node

@@ -9,7 +9,7 @@ import {
 } from '#shared/plan/numbering/listLines.ts'
 import { memoize, memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { listKey, paragraphNumber, renumbered } from '#shared/plan/numbering/paragraphNumbers.ts'
-import { type NumberedLine, numberedLines } from '#shared/plan/numbering/renumber.ts'
+import { listLineOf, type NumberedLine, numberedLines } from '#shared/plan/numbering/renumber.ts'
 import { frontOfValues } from '../../fromDoc.ts'
 import { NODES } from '../../schema.ts'
 import { at, type Attrs, mapVersions, type Node, ownText, sameList, SIDES, type Versions } from '../node.ts'
@@ -48,9 +48,14 @@ const blockOf = memoizeWeak((node: Node): Block => {
 
 export const listLinesOfBody = memoizeWeak((body: Body): BlockLine[] => listLines(body.map(blockOf)))
 
+const hasOwnMarker = memoizeWeak((node: Node): boolean => {
+  const block = blockOf(node)
+  return block.kind !== 'heading' && (block.number !== null || listLineOf(block).marker !== '')
+})
+
 /** The lines whose numbers are stored, by id. */
 const storedIn = memoizeWeak((body: Body): Map<unknown, NumberedLine & Pick<BlockLine, 'source'>> => {
-  const lines = listLinesOfBody(body)
+  const lines = body.some(hasOwnMarker) ? listLinesOfBody(body) : []
   return new Map(
     numberedLines(lines).flatMap((line) => {
       const { source } = at(lines, line.index)
