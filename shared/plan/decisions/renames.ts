@@ -3,12 +3,13 @@
  * shares a block with others. A note names no block, since the row may also move.
  */
 import { shortHashOf } from '../lib/hash.ts'
+import { memoize } from '../lib/memoize.ts'
 import type { DecisionAbout } from './decision.ts'
 
 export type Rename = DecisionAbout<'rename'>
 
 /** A new figure is no new title. */
-const titleHash = (title: string): string => shortHashOf(title.replace(/\P{L}/gu, '').toLowerCase())
+export const titleHash = memoize((title) => shortHashOf(title.replace(/\P{L}/gu, '').toLowerCase()))
 
 /** `now` is '' for a deletion. */
 export const renameDecision = (old: string, now: string): Rename => ({
@@ -17,16 +18,10 @@ export const renameDecision = (old: string, now: string): Rename => ({
   to: titleHash(now),
 })
 
-/** Whether a note renames or deletes a row with this title. */
-export const startsFrom = ({ from }: Rename, old: string): boolean => from === titleHash(old)
-
-/** Whether a note gives a row this title. */
-export const endsAt = ({ to }: Rename, now: string): boolean => to === titleHash(now)
-
-/** Whether these notes lead from one title to the other, through any number of renames. */
-export function leadsTo(notes: readonly Rename[], old: string, now: string): boolean {
+/** The hashes of the titles to which these notes lead from `old`, through any number of renames. */
+export function renamedTo(notes: readonly Rename[], old: string): ReadonlySet<string> {
   const start = titleHash(old)
-  const reached = new Set(notes.flatMap(({ from, to }) => (from === start ? to : [])))
+  const reached = new Set(notes.filter(({ from }) => from === start).map(({ to }) => to))
   for (const title of reached) for (const { from, to } of notes) if (from === title) reached.add(to)
-  return reached.has(titleHash(now))
+  return reached
 }

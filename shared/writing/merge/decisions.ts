@@ -22,7 +22,7 @@ import {
   rowState,
   sumDecision,
 } from '#shared/plan/decisions/parts.ts'
-import { startsFrom } from '#shared/plan/decisions/renames.ts'
+import { titleHash } from '#shared/plan/decisions/renames.ts'
 import { frontKeyOf } from '#shared/text/decisionKeys.ts'
 import { copyValues } from '#shared/text/merge/attributes.ts'
 import type { Conflict, MergeLog } from '#shared/text/merge/merging/conflict.ts'
@@ -158,6 +158,6 @@ export function withoutVoidNotes({ all, versions }: Merge, merged: Version): Tre
     base && !ours ? notedTitle(base) : [],
   )
   const notes = allAbout('rename', changedSince(versions.theirs.decisions, merged.decisions))
-  const keys = notes.filter((note) => titles.some((title) => startsFrom(note, title))).map(frontKeyOf)
+  const keys = notes.filter(({ from }) => titles.some((title) => from === titleHash(title))).map(frontKeyOf)
   return { ...merged.tree, front: copyValues(merged.tree.front, {}, keys) }
 }

@@ -6,7 +6,7 @@ import { FIELD_NAMES, withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { bareWords } from '#shared/plan/compare/similarity.ts'
 import { allAbout, changedSince } from '#shared/plan/decisions/decisions.ts'
-import { endsAt, leadsTo, startsFrom } from '#shared/plan/decisions/renames.ts'
+import { renamedTo, titleHash } from '#shared/plan/decisions/renames.ts'
 import { quoteSpan } from '#shared/reading/reader/entries.ts'
 import { type MatchEvidence, matchRowsWithEvidence } from '#shared/reading/reader/matchRows.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
@@ -41,13 +41,15 @@ const notesSince = memoizeWeak((base: Version) =>
 /** The title under which the table notes a row. */
 export const notedTitle = ({ entry, sum }: VersionedRow): string => entry?.title ?? sum?.sum.title ?? ''
 
-function isNoted(old: VersionedRow, side: Version, title: string): boolean {
-  const notes = notesSince(old.version)(side)
-  return notes.length > 0 && leadsTo(notes, notedTitle(old), title)
-}
+/** A row is compared with every row of the side, so its notes are followed once. */
+const notedTitlesOf = memoizeWeak((side: Version) =>
+  memoizeWeak((old: VersionedRow) => renamedTo(notesSince(old.version)(side), notedTitle(old))),
+)
 
-export const hasNote = (old: VersionedRow, side: Version): boolean =>
-  notesSince(old.version)(side).some((note) => startsFrom(note, notedTitle(old)))
+export const hasNote = (old: VersionedRow, side: Version): boolean => notedTitlesOf(side)(old).size > 0
+
+const isNoted = (old: VersionedRow, side: Version, title: string): boolean =>
+  notedTitlesOf(side)(old).has(titleHash(title))
 
 export const isNotedAsDeleted = (old: VersionedRow, side: Version): boolean => isNoted(old, side, '')
 
@@ -59,7 +61,7 @@ export const isRenamedTo = (old: VersionedRow, row: VersionedRow): boolean =>
 
 /** Whether the table renamed a row that is known to be `old`. A new figure, 3次 for 一次, breaks the chain of its notes. */
 export const isRenamedInTable = (old: VersionedRow, { version, cells }: VersionedRow): boolean =>
-  hasNote(old, version) || notesSince(old.version)(version).some((note) => endsAt(note, cells.title))
+  hasNote(old, version) || notesSince(old.version)(version).some(({ to }) => to === titleHash(cells.title))
 
 const leavesIn = memoizeWeak(({ tree }: Version) => Map.groupBy(leavesOf(tree.body), ({ id }) => id))
 

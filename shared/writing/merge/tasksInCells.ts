@@ -3,7 +3,7 @@
  * May's cell, and a colleague moves the picnic to June's cell before the suggestion is accepted.
  */
 import { allAbout, type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
-import { leadsTo, renameDecision } from '#shared/plan/decisions/renames.ts'
+import { renameDecision, renamedTo, titleHash } from '#shared/plan/decisions/renames.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import {
   bareTitle,
@@ -60,7 +60,7 @@ function becomeOf(
   const matches = matchRowsWithEvidence(lost, rows, 'title')
   const renames = allAbout('rename', decisions)
   const isRenamed = (row: VersionedRow): boolean =>
-    lost.some(({ cells: { title = '' } }) => leadsTo(renames, title, notedTitle(row)))
+    lost.some(({ cells: { title = '' } }) => renamedTo(renames, title).has(titleHash(notedTitle(row))))
   return rows.filter((row) => matches.get(row)?.by === 'title' || isRenamed(row))
 }
 
