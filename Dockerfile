@@ -1,5 +1,5 @@
-# Any image with Node 24.9 or newer, npm and a shell, such as a mirror's copy of this one.
-ARG BASE_IMAGE=node:24-slim
+# Any image with Node 26 or newer, npm and a shell, such as a mirror's copy of this one.
+ARG BASE_IMAGE=node:26-slim
 
 FROM $BASE_IMAGE AS build
 # A mirror of the npm registry, where the default one is slow.
@@ -8,9 +8,9 @@ WORKDIR /opt/gongni
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY . .
-# Optional dependencies hold a second Node. The clone's files may be readable only by their owner.
+# The clone's files may be readable only by their owner.
 RUN npm run build:package \
-  && npm ci --ignore-scripts --no-audit --no-fund --prefer-offline --omit=dev --omit=optional \
+  && npm ci --ignore-scripts --no-audit --no-fund --prefer-offline --omit=dev \
   && chmod -R a+rX lib server/bin package.json LICENSE \
   && chmod a+x server/bin/gongni.js
 

@@ -49,7 +49,6 @@ export default defineConfig({
   ],
   resolve: {
     alias: {
-      '../zip/zipToArrayBuffer.js': join(import.meta.dirname, 'client/features/export/zipInline.ts'),
       // For the .doc reader.
       stream: 'readable-stream',
     },

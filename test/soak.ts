@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { z } from 'zod'
+import { nodePackage } from '../server/plugins/office/download/nodePackage.ts'
 import { bundleServer } from './bundleServer.ts'
 import { isolated } from './harness/hosting/namespaces.ts'
 import { source } from './harness/programs.ts'
@@ -64,6 +65,9 @@ if (
   await buildClient()
 const bundle = mkdtempSync(join(tmpdir(), 'gongni-bundle-'))
 await bundleServer(bundle)
+// An isolated item has no network, so it takes the download's Node from npm's cache.
+if (chosen.some(({ isIsolated }) => isIsolated))
+  await nodePackage(process.arch === 'arm64' ? 'linux-arm64' : 'linux-x64', bundle)
 console.log(`seed ${values.seed}, ${minutes} minutes`)
 
 /** Browser files are skipped, and reported, when Chromium is missing. */

@@ -53,7 +53,7 @@ const PAGES = [
   'plugins/year/progress/DueWork.tsx',
 ]
 /** These import a Word or Excel writer, or signature checks. */
-const DOCUMENTS = /\/(materialsFile|binderFile|VerifyPage|zipInline)\.tsx?$/
+const DOCUMENTS = /\/(materialsFile|binderFile|VerifyPage)\.tsx?$/
 
 /** A plugin's folder may have been deleted. */
 const isPresent = (file: string): boolean =>

@@ -69,6 +69,7 @@ const requireAll = (modules: readonly string[]): string =>
 export function builtInOf(module: string): [owner: string, member: string] {
   const [, owner = '', member = 'constructor'] = module
     .replaceAll(/\b(url|json)\b/g, (word) => word.toUpperCase())
+    .replace('.regexp.', '.RegExp.')
     .replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase())
     .split('.')
   return [owner === 'typedArray' ? 'Int8Array' : owner.replace(/^./, (first) => first.toUpperCase()), member]

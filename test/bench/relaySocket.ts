@@ -39,7 +39,7 @@ export class LoadSocket {
         this.tcp.off('data', greet)
         const status = head.toString('latin1', 0, head.indexOf('\r\n'))
         if (!status.includes(' 101')) return reject(new Error(status))
-        this.tcp.on('data', (more) => this.read(more))
+        this.tcp.on('data', (more: Buffer) => this.read(more))
         resolve()
         if (end + 4 < head.length) this.read(head.subarray(end + 4))
       }

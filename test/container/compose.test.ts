@@ -91,12 +91,12 @@ describe.runIf(hasProgram('compose'))('compose.yaml (needs docker-compose)', () 
       GONGNI_ICP=京ICP备00000000号
       GONGNI_PORT=9000
       GONGNI_DATA=elsewhere
-      BASE_IMAGE=mirror.test/node:24-slim
+      BASE_IMAGE=mirror.test/node:26-slim
       CADDY_IMAGE=mirror.test/caddy:2`
     const { gongni, caddy } = projectOf(await config({ GONGNI_BACKUP_KEEP: '30' }, envFile)).services
     expect(gongni.environment).toMatchObject({ GONGNI_ICP: '京ICP备00000000号', GONGNI_BACKUP_KEEP: '30' })
     expect(Object.values(gongni.environment).join()).not.toMatch(/9000|elsewhere/u)
-    expect(gongni).toMatchObject({ build: { args: { BASE_IMAGE: 'mirror.test/node:24-slim' } } })
+    expect(gongni).toMatchObject({ build: { args: { BASE_IMAGE: 'mirror.test/node:26-slim' } } })
     expect(caddy).toMatchObject({ image: 'mirror.test/caddy:2' })
   })
 })

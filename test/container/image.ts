@@ -42,7 +42,7 @@ export class Image {
   async makeBase(): Promise<string> {
     const container = await this.buildah('from', 'scratch')
     const tree = await this.buildah('mount', container)
-    await output([findProgram('debootstrap'), '--variant=minbase', 'bookworm', tree])
+    await output([findProgram('debootstrap'), '--variant=minbase', '--include=libatomic1', 'bookworm', tree])
     rmSync(join(tree, 'var/cache/apt'), { recursive: true })
     const local = (path: string): string => join(tree, 'usr/local', path)
     cpSync(realpathSync(process.execPath), local('bin/node'))

@@ -75,8 +75,8 @@ export const histories = (steps: number, kills: number) =>
 export type History = ReturnType<typeof histories> extends fc.Arbitrary<infer One> ? One : never
 
 /** The history of a seed. */
-export function historyOf(all: ReturnType<typeof histories>, seed: number): History {
-  const [history] = fc.sample(all, { seed, numRuns: 1 })
+export async function historyOf(all: ReturnType<typeof histories>, seed: number): Promise<History> {
+  const [history] = await fc.sample(all, { seed, numRuns: 1 })
   if (history === undefined) throw new Error('no history was drawn')
   return history
 }

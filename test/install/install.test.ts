@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { globSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { globSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import mammoth from 'mammoth'
@@ -39,19 +39,11 @@ await exportPlan({ plan, omitted: [], planCount: 1 }, 'md')
 `
 
 const workspace = new Workspace()
-beforeAll(async () => {
-  await workspace.create()
-  const versions = await workspace.run(workspace.root, 'npm', 'version', '--json')
-  expect(JSON.parse(versions)).toMatchObject({ npm: '10.9.9', node: '20.20.2' })
-})
+beforeAll(() => workspace.create())
 afterAll(() => workspace.remove())
 
-test('npm 10 leaves a checkout with Node 24, and scripts work even without the link', async () => {
-  const link = join(workspace.source, 'node_modules/.bin/node')
+test('a checkout runs its commands without the build tools', async () => {
   await workspace.run(workspace.source, 'npm', 'ci', '--omit=dev', '--ignore-scripts=false')
-  expect(await workspace.run(workspace.source, link, '--version')).toMatch(/^v24\./)
-  // What npm 10 leaves when install scripts are disabled.
-  rmSync(link)
   expect(await workspace.run(workspace.source, 'npm', 'run', '-s', 'gongni', '--', '--help')).toContain(
     'gongni serve',
   )
@@ -79,7 +71,7 @@ test('[soak] installed from a git URL, it is a library for a strict TypeScript p
   await expectLibraryToWork(project)
 })
 
-describe('packed from a git URL and installed on Node 20 with scripts disabled', () => {
+describe('packed from a git URL and installed with scripts disabled', () => {
   const office = workspace.project('工会 计划')
   const bin = join(office, 'node_modules/.bin/gongni')
   const gongni = (...args: string[]) => workspace.run(office, bin, ...args)
@@ -90,7 +82,7 @@ describe('packed from a git URL and installed on Node 20 with scripts disabled',
     writeFileSync(join(office, 'plan.txt'), SCHOOL_YEAR)
   })
 
-  test('npx gongni reads a plan, and exit codes pass through the launcher', async () => {
+  test('npx gongni reads a plan, and fails with an exit code', async () => {
     const json = await workspace.run(office, 'npx', '--offline', 'gongni', 'read', 'plan.txt', '--json')
     expect(Plan.parse(JSON.parse(json)).sections).toHaveLength(7)
     await expect(gongni('unknown')).rejects.toMatchObject({ code: 2 })
@@ -116,11 +108,7 @@ describe('packed from a git URL and installed on Node 20 with scripts disabled',
 
   test('serves the client, stops cleanly on each signal and restores its daily backup', async () => {
     const server = new Server({ PATH: workspace.path, GONGNI_BACKUP_KEEP: '14' })
-    onTestFinished(async () => {
-      // SIGKILL would end only the launcher.
-      await server.stop()
-      await server.remove()
-    })
+    onTestFinished(() => server.remove())
     server.command = [bin, 'serve']
     await server.start()
     const script = /\/assets\/[^"]+\.js/.exec(await (await fetch(server.url)).text())?.[0]
@@ -194,13 +182,18 @@ describe('packed from a git URL and installed on Node 20 with scripts disabled',
     },
   )
 
-  test.each([
-    [`node-*${process.arch}/bin`, 'needs Node 24.9'],
-    ['gongni/lib', 'install scripts'],
-  ])('says what to do when %s is missing', async (pattern, advice) => {
-    const [path = ''] = globSync(join(office, 'node_modules', pattern))
+  test('says what to do when it was not built', async () => {
+    const path = join(office, 'node_modules/gongni/lib')
     renameSync(path, `${path}.away`)
     onTestFinished(() => renameSync(`${path}.away`, path))
-    await expect(gongni('--help')).rejects.toThrow(advice)
+    await expect(gongni('--help')).rejects.toThrow('install scripts')
+  })
+
+  test('names the Node that it needs on an old one', async () => {
+    const old = workspace.project('old node')
+    const name = `node-${process.platform}-${process.arch}`.replace('darwin-arm64', 'bin-darwin-arm64')
+    await workspace.run(old, 'npm', 'install', `${name}@20.20.2`)
+    const node = join(old, 'node_modules', name, 'bin/node')
+    await expect(workspace.run(office, node, bin, '--help')).rejects.toThrow('needs Node 26 or newer')
   })
 })

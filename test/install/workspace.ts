@@ -1,4 +1,4 @@
-/** A folder outside the checkout with Node 20, npm 10 and a git repository of the working tree. */
+/** A folder outside the checkout with a git repository of the working tree. */
 import { execFile } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -6,20 +6,17 @@ import { delimiter, join } from 'node:path'
 import { promisify } from 'node:util'
 
 const CHECKOUT = join(import.meta.dirname, '../..')
-const NODE_20 = `node-${process.platform}-${process.arch}@20.20.2`.replace('darwin-arm64', 'bin-darwin-arm64')
-const NPM_10 = 'npm@10.9.9'
 
 export class Workspace {
   readonly root = realpathSync(mkdtempSync(join(tmpdir(), 'gongni-install-')))
   readonly source = join(this.root, 'source')
   /** Without the checkout's tools, which `npm test` puts on the PATH. */
-  readonly path = [
-    join(this.root, 'toolchain/node_modules/.bin'),
-    ...(process.env['PATH'] ?? '').split(delimiter).filter((entry) => !entry.includes('node_modules')),
-  ].join(delimiter)
+  readonly path = (process.env['PATH'] ?? '')
+    .split(delimiter)
+    .filter((entry) => !entry.includes('node_modules'))
+    .join(delimiter)
 
   async create(): Promise<void> {
-    await this.run(this.project('toolchain'), 'npm', 'install', NODE_20, NPM_10)
     const files = await this.run(
       CHECKOUT,
       'git',

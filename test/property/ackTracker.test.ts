@@ -152,8 +152,8 @@ const STEPS = [
   'remote',
 ] as const
 
-test('[L1] in any interleaving, only stored edits count as saved, and eventually all do', () => {
-  assert(
+test('[L1] in any interleaving, only stored edits count as saved, and eventually all do', async () => {
+  await assert(
     property(array(constantFrom(...STEPS), { maxLength: 60, size: 'max' }), (steps) => {
       const sim = new Simulation()
       for (const step of steps) {

@@ -65,8 +65,8 @@ const occurrences = (text: string, quote: string): number => {
   return times
 }
 
-test('[J7] after any edits an anchor resolves to its text, to what remains of it, or to an orphan with its quote', () => {
-  assert(
+test('[J7] after any edits an anchor resolves to its text, to what remains of it, or to an orphan with its quote', async () => {
+  await assert(
     property(texts, at, at, edits, boolean(), (blocks, where, length, changes, isReleased) => {
       const doc = docWith(...blocks)
       const undo = new Y.UndoManager(doc.getXmlFragment('body'), { captureTimeout: 0 })
@@ -101,9 +101,9 @@ test('[J7] after any edits an anchor resolves to its text, to what remains of it
   )
 })
 
-test('[J7] resolving an arbitrary anchor never throws', () => {
+test('[J7] resolving an arbitrary anchor never throws', async () => {
   const position = oneof(base64String({ maxLength: 60 }), string({ maxLength: 20 }))
-  assert(
+  await assert(
     property(
       texts,
       record({ from: position, to: position, quote: words, before: words, after: words }),

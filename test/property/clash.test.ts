@@ -30,14 +30,14 @@ function edited(base: Y.Doc, client: number, list: Edits): Y.Doc {
   return doc
 }
 
-test('[W13] a stock client’s backlog is refused exactly if a colleague replaced words in one of its blocks', () => {
+test('[W13] a stock client’s backlog is refused exactly if a colleague replaced words in one of its blocks', async () => {
   const first = new Y.Doc()
   for (let block = 0; block < BLOCKS; block++) {
     const paragraph = new Y.XmlElement('paragraph')
     paragraph.insert(0, [new Y.XmlText('经费3000元。')])
     first.getXmlFragment(BODY).push([paragraph])
   }
-  fc.assert(
+  await fc.assert(
     fc.property(edits, edits, edits, (earlier, ourEdits, theirEdits) => {
       const base = edited(first, 1, earlier)
       const [ours, theirs] = [edited(base, 4, ourEdits), edited(base, 5, theirEdits)]
@@ -77,7 +77,7 @@ function changeOf(base: Uint8Array, client: number, edit: (text: Y.XmlText) => v
 
 test.each(['unread', 'loaded'])(
   '[W13] two changes of one figure clash, and typing beside one does not (%s)',
-  (how) => {
+  async (how) => {
     const first = new Y.Doc()
     first.getXmlFragment(BODY).push([paragraphOf(WORDS)])
     const base = Y.encodeStateAsUpdate(first)
@@ -111,7 +111,7 @@ test.each(['unread', 'loaded'])(
       }
       return new WorkerReplica(newPlanId(), [base, theirs]).validate({ ...candidate, sender }, index).kind
     }
-    fc.assert(
+    await fc.assert(
       fc.property(change, change, fc.nat(5), (theirs, ours, at) => {
         expect(verdictOf(retype(5, theirs), retype(4, ours))).toBe('refused')
         expect(

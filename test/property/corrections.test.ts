@@ -58,8 +58,8 @@ function readingOf(doc: Y.Doc) {
   return { plan, findings: check(plan, front, blocks), front, blocks }
 }
 
-test('[P4][R9] concurrent corrections and edits give the same reading in any merge order', () => {
-  fc.assert(
+test('[P4][R9] concurrent corrections and edits give the same reading in any merge order', async () => {
+  await fc.assert(
     fc.property(fc.array(edit, { maxLength: 8 }), fc.array(edit, { maxLength: 8 }), (ours, theirs) => {
       const seed = new Y.Doc()
       const { front, blocks } = readSource(SOURCE, testId)
@@ -83,7 +83,7 @@ test('[P4][R9] concurrent corrections and edits give the same reading in any mer
 })
 
 test('[R9][W20] a reader’s copy and an exported file read the same, and have no correction that lapsed', async () => {
-  const history = fc.asyncProperty(fc.array(edit, { minLength: 2, maxLength: 10 }), async (edits) => {
+  const history = fc.property(fc.array(edit, { minLength: 2, maxLength: 10 }), async (edits) => {
     const doc = new Y.Doc()
     const source = readSource(SOURCE, testId)
     writeBlocks(doc, source.front, source.blocks)

@@ -19,8 +19,8 @@ const joined = (pieces: ReturnType<typeof wordDifference>, without: string): str
     .map(({ text }) => text)
     .join('')
 
-test('a word diff reproduces both texts and splits no surrogate pair', () => {
-  fc.assert(
+test('a word diff reproduces both texts and splits no surrogate pair', async () => {
+  await fc.assert(
     fc.property(wording, wording, (before, after) => {
       const pieces = wordDifference(before, after)
       expect(joined(pieces, 'added')).toBe(before)
@@ -55,8 +55,8 @@ test('when many blocks are rewritten, the first get word diffs and the rest are 
   ).toEqual(rewritten('乙').map(({ text }) => text))
 })
 
-test('the longest increasing subsequence is increasing and maximal', () => {
-  fc.assert(
+test('the longest increasing subsequence is increasing and maximal', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.nat(30), { maxLength: 9 }), (values) => {
       const run = values.filter((_, place) => longestIncreasingSubsequence(values).has(place))
       expect(run).toEqual(run.toSorted((one, other) => one - other))
@@ -81,8 +81,8 @@ const block = fc
 /** May contain duplicate ids, as after a merge. */
 const blocks = fc.array(block, { maxLength: 12 })
 
-test('[W15] a block diff reproduces both states', () => {
-  fc.assert(
+test('[W15] a block diff reproduces both states', async () => {
+  await fc.assert(
     fc.property(blocks, blocks, (before, after) => {
       const changes = difference(before, after)
       expect(changes.flatMap((change) => (change.kind === 'removed' ? [] : [change.after]))).toEqual(after)
@@ -98,8 +98,8 @@ test('[W15] a block diff reproduces both states', () => {
   )
 })
 
-test('equal states have no changes, and moved blocks do not count as deleted', () => {
-  fc.assert(
+test('equal states have no changes, and moved blocks do not count as deleted', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(block, { selector: ({ id }) => id }), (before) => {
       expect(difference(before, before).filter(({ kind }) => kind !== 'same')).toEqual([])
       expect(difference(before, before.toReversed()).filter(({ kind }) => kind === 'removed')).toEqual([])
@@ -172,8 +172,8 @@ const restore = ({ doc }: Y.XmlFragment, { doc: then }: Y.XmlFragment): void =>
 
 const blockSpecs = fc.array(blockSpec, { maxLength: 8 })
 
-test('[W15] restoring a version reproduces it, with marks, lists and tables', () => {
-  fc.assert(
+test('[W15] restoring a version reproduces it, with marks, lists and tables', async () => {
+  await fc.assert(
     fc.property(blockSpecs, blockSpecs, (now, then) => {
       const [present, wanted] = [bodyOf(now), bodyOf(then)]
       restore(present, wanted)
@@ -182,8 +182,8 @@ test('[W15] restoring a version reproduces it, with marks, lists and tables', ()
   )
 })
 
-test('[W15] restoring the same content writes nothing', () => {
-  fc.assert(
+test('[W15] restoring the same content writes nothing', async () => {
+  await fc.assert(
     fc.property(blockSpecs, (now) => {
       const [present, wanted] = [bodyOf(now), bodyOf(now)]
       const before = Y.encodeStateVector(present.doc ?? new Y.Doc())

@@ -63,8 +63,8 @@ function edit(doc: Y.Doc, { what, at, amount }: Step): void {
   }
 }
 
-test(`[W17] synced replicas, the log and its snapshot have the same digest input (${RUNS} histories, seed ${SEED})`, () => {
-  fc.assert(
+test(`[W17] synced replicas, the log and its snapshot have the same digest input (${RUNS} histories, seed ${SEED})`, async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const log: Uint8Array[] = []
       const docs = [1, 2, 3].map((client) => {

@@ -148,7 +148,7 @@ test.each(LANGS)(
       }
     }
     await fc.assert(
-      fc.asyncProperty(steps, steps, steps, async (before, first, second) => {
+      fc.property(steps, steps, steps, async (before, first, second) => {
         const base = fork(1, blank)
         const shared = await setFields(base, lang, ids, before)
         const [theirs, ours] = [fork(2, base), fork(3, base)]

@@ -17,8 +17,8 @@ const fullWidth = (value: number): string =>
   String(value).replace(/\d/gu, (digit) => String.fromCharCode(digit.charCodeAt(0) + 0xfee0))
 const numeral = fc.constantFrom(printChinese, String)
 
-test('reads a month in every notation', () => {
-  fc.assert(
+test('reads a month in every notation', async () => {
+  await fc.assert(
     fc.property(month, numeral, fc.constantFrom('月', '月份'), (value, print, sign) => {
       expect(monthPhrases(`${print(value)}${sign}组织春游`).map(({ months }) => months)).toEqual([[value]])
       expect(monthHeadingOf(`${print(value)}${sign}：`)?.months).toEqual([value])
@@ -27,9 +27,9 @@ test('reads a month in every notation', () => {
   )
 })
 
-test('reads two months with every separator', () => {
+test('reads two months with every separator', async () => {
   const joins = fc.constantFrom('、', '-', '—', '——', '－', '~', '至', '到')
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 11 }),
       numeral,
@@ -44,7 +44,7 @@ test('reads two months with every separator', () => {
   )
 })
 
-test('reads the part of a month', () => {
+test('reads the part of a month', async () => {
   const parts = fc.constantFrom(
     ...(['early', 'mid', 'late'] as const).flatMap((part) =>
       ({ early: ['上旬', '初'], mid: ['中旬'], late: ['下旬', '底', '末'] })[part].map(
@@ -52,14 +52,14 @@ test('reads the part of a month', () => {
       ),
     ),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(month, numeral, parts, (value, print, [part, words]) => {
       expect(monthPhrases(`${print(value)}月${words}召开会议`)[0]).toMatchObject({ months: [value], part })
     }),
   )
 })
 
-test('reads a quantity in every notation', () => {
+test('reads a quantity in every notation', async () => {
   const value = fc.integer({ min: 2, max: 99 })
   const print = fc.constantFrom(printChinese, String, fullWidth)
   const forms = fc.constantFrom<[string, (n: string) => string]>(
@@ -71,7 +71,7 @@ test('reads a quantity in every notation', () => {
     ['about', (n) => `建成小家${n}个左右`],
     ['about', (n) => `建成小家约${n}个`],
   )
-  fc.assert(
+  await fc.assert(
     fc.property(value, print, forms, (number, write, [comparator, form]) => {
       const [goal] = goalsIn(form(write(number)))
       expect(goal).toMatchObject({ comparator, value: number, unit: '个' })
@@ -79,13 +79,13 @@ test('reads a quantity in every notation', () => {
   )
 })
 
-test('reads a percentage in every notation', () => {
+test('reads a percentage in every notation', async () => {
   const forms = fc.constantFrom<(n: number) => string>(
     (n) => `签订率达${n}%`,
     (n) => `签订率达到百分之${printChinese(n)}`,
     (n) => `签订率達${n}％`,
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 99 }), forms, (number, form) => {
       expect(goalsIn(form(number))[0]).toMatchObject({ comparator: '=', value: number, unit: '%' })
     }),

@@ -97,9 +97,9 @@ function expectRow(row: BatchRow): void {
   expect(written < 0 ? [] : row.frames.slice(written + 1).filter(({ deletes }) => deletes > 0)).toEqual([])
 }
 
-test('[W1][W2][W4] a batch’s merged rows are equivalent to its frames', () => {
+test('[W1][W2][W4] a batch’s merged rows are equivalent to its frames', async () => {
   let [frames, rows, gaps] = [0, 0, 0]
-  fc.assert(
+  await fc.assert(
     fc.property(batches, (all) => {
       const log = [START]
       const text = validatorOver(log)

@@ -8,8 +8,8 @@ const keys = [...base, 'x', 'y', 'z']
 const order = fc.shuffledSubarray(keys, { minLength: 7 })
 const some = fc.subarray(keys, { maxLength: 3 })
 
-test('a merged order has every key once, and is the order of the only side that changed it', () => {
-  fc.assert(
+test('a merged order has every key once, and is the order of the only side that changed it', async () => {
+  await fc.assert(
     fc.property(
       order,
       order,

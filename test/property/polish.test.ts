@@ -61,8 +61,8 @@ const REWORDINGS: ((text: string) => string)[] = [
 test(
   'a changed figure in pasted text is always flagged, and accepting the rest changes no figure',
   { timeout },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(
         fc.uniqueArray(figure, { minLength: SLOTS, maxLength: SLOTS, selector: ({ value }) => value >> 1 }),
         fc.shuffledSubarray([...Array(SLOTS).keys()], { minLength: 2, maxLength: 2 }),
@@ -96,7 +96,7 @@ test(
 const isProse = (line: string): boolean => line.endsWith('。')
 
 /** Shuffles the sentences of the body, and joins or splits them at their commas and stops. */
-function restructure(text: string, order: fc.Stream<number>): string {
+function restructure(text: string, order: Iterator<number>): string {
   const next = (): number => Number(order.next().value)
   const [title = '', ...lines] = text.split('\n')
   const sentences = lines
@@ -125,15 +125,15 @@ const HONOURS = [
 test(
   'reordering, merging and splitting sentences gives no warning; one changed figure or added honour gives one',
   { timeout },
-  () => {
+  async () => {
     const summary = polishedSummary(REPORTS)
     const warningsOf = (text: string): string[] | null => {
       const revision = summary.read(text)
       return revision?.scope === 'whole' ? revision.warnings.map(describeWarning) : null
     }
-    fc.assert(
+    await fc.assert(
       fc.property(
-        fc.infiniteStream(fc.noBias(fc.nat(999))),
+        fc.iterator(fc.noBias(fc.nat(999)), { minLength: Infinity }),
         fc.nat(),
         fc.integer({ min: 2, max: 70 }),
         fc.constantFrom(...HONOURS),

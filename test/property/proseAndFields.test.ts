@@ -46,11 +46,11 @@ test.each([
   expect(planOf(`${TITLES.zh}${sentence}。`).monthly.filter(({ recurrence }) => recurrence)).toEqual([])
 })
 
-test('a Chinese frequency reads the same in a sentence and as a field', () => {
+test('a Chinese frequency reads the same in a sentence and as a field', async () => {
   const lengths = ['一', '两', '2', '三', '4', '六', '十', '两三', '1-2']
   const units = ['天', '周', '週', '个星期', '个月', '个半月', '个季度']
   const frequencies = joined(['', '每', '每隔'], lengths, units, ['一次', '两次', '3次', '1—2次'])
-  fc.assert(
+  await fc.assert(
     fc.property(frequencies, (words) => {
       const asField = countsOf(`${TITLES.zh}检查食堂卫生（频次：${words}）。`)
       // Yearly work needs a field to be an item.
@@ -61,14 +61,14 @@ test('a Chinese frequency reads the same in a sentence and as a field', () => {
   )
 })
 
-test('an English frequency reads the same in a sentence and as a field', () => {
+test('an English frequency reads the same in a sentence and as a field', async () => {
   const lengths = ['two', 'three', '4', 'six', 'two or three', 'few']
   const frequencies = fc.oneof(
     joined(['every ', 'once every ', 'twice every '], lengths, [' days', ' weeks', ' months']),
     joined(['every other ', 'every third ', 'twice a ', 'three times a '], ['day', 'week', 'month']),
     joined(['', 'bi-', 'three-', '4-', 'six ', 'twice '], ['weekly', 'monthly']),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(frequencies, (words) => {
       expect(countsOf(`${TITLES.en}Inspect the kitchen ${words}.`)).toEqual(
         countsOf(`${TITLES.en}Inspect the kitchen (Frequency: ${words}).`),
@@ -81,8 +81,8 @@ test('an English frequency reads the same in a sentence and as a field', () => {
 const MONTHS = ['3月', '三月份', '3—5月', '4月、6月', '七八月', '3月6月9月', '11月至次年1月', '3月中旬至5月']
 const CHINESE_TIMES = joined(MONTHS, ['', '初', '中旬', '中下旬', '底', '20日'])
 
-test('a Chinese time reads the same in a sentence and as a field', () => {
-  fc.assert(
+test('a Chinese time reads the same in a sentence and as a field', async () => {
+  await fc.assert(
     fc.property(CHINESE_TIMES, (words) => {
       expect(datesOf(`${TITLES.zh}工会将于${words}检查食堂卫生。`)).toEqual(
         datesOf(`${TITLES.zh}检查食堂卫生（时间：${words}）。`),
@@ -95,13 +95,13 @@ test('a Chinese time reads the same in a sentence and as a field', () => {
   )
 })
 
-test('an English time reads the same in a sentence and as a field', () => {
+test('an English time reads the same in a sentence and as a field', async () => {
   const times = joined(
     ['', 'early ', 'mid-', 'the end of ', '4 ', 'Friday 4th of '],
     ['June', 'Jun'],
     ['', ' 2027', ' to August', ' and 6 October', '/July', ' or July'],
   )
-  fc.assert(
+  await fc.assert(
     fc.property(times, (words) => {
       expect(datesOf(`${TITLES.en}Inspect the kitchen in ${words} with the caterer.`)).toEqual(
         datesOf(`${TITLES.en}Inspect the kitchen (When: ${words}).`),

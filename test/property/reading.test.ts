@@ -36,8 +36,8 @@ const source = fc.oneof(
     .map((all) => all.flat().join('')),
 )
 
-test('[T1] any text survives import and a round trip through the document', () => {
-  fc.assert(
+test('[T1] any text survives import and a round trip through the document', async () => {
+  await fc.assert(
     fc.property(source, (text) => {
       const { front, blocks } = readSource(text, testId)
       expect(sourceOf(front, blocks)).toBe(text)
@@ -131,8 +131,8 @@ function apply(blocks: readonly Block[], { change, at, to, line }: Edit): Block[
   return next
 }
 
-test('[R2] the incremental reading equals the full one after any edits', () => {
-  fc.assert(
+test('[R2] the incremental reading equals the full one after any edits', async () => {
+  await fc.assert(
     fc.property(fc.array(edit, { maxLength: 25 }), (edits) => {
       const read = makeReader()
       const { front, blocks } = readSource(LONG, testId)

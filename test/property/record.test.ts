@@ -88,9 +88,9 @@ function journalOf(all: readonly Attempt[]): Journal {
 }
 
 describe('threads', () => {
-  it('do not depend on event order, duplicates or copies from before an erasure', () => {
-    fc.assert(
-      fc.property(attempts, fc.infiniteStream(fc.nat(1000)), (all, random) => {
+  it('do not depend on event order, duplicates or copies from before an erasure', async () => {
+    await fc.assert(
+      fc.property(attempts, fc.iterator(fc.nat(1000), { minLength: Infinity }), (all, random) => {
         const { events, asSent } = journalOf(all)
         const next = (): number => Number(random.next().value)
         const delivered = [
@@ -108,8 +108,8 @@ describe('threads', () => {
     )
   })
 
-  it('show pending events as they will appear once accepted', () => {
-    fc.assert(
+  it('show pending events as they will appear once accepted', async () => {
+    await fc.assert(
       fc.property(attempts, attempts, (all, own) => {
         const record = journalOf(all)
         const stamped = [...record.events]
@@ -136,7 +136,7 @@ describe('threads', () => {
 describe('the hash chain', () => {
   it('[J1] verifies whole and page by page, whatever was erased', async () => {
     await fc.assert(
-      fc.asyncProperty(attempts, fc.nat(30), async (all, cut) => {
+      fc.property(attempts, fc.nat(30), async (all, cut) => {
         const { events } = journalOf(all)
         events.forEach((event, index) => expect(event.seq).toBe(index + 1))
         expect(await firstInvalidEvent(SCOPE, events, sha256)).toBeNull()
@@ -150,7 +150,7 @@ describe('the hash chain', () => {
 
   it('[J2] identifies the event in which one character changed', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         attempts,
         fc.nat(),
         fc.nat(),
@@ -181,7 +181,7 @@ describe('the hash chain', () => {
 
   it('[J2] identifies where an event was dropped, duplicated, swapped or emptied', async () => {
     await fc.assert(
-      fc.asyncProperty(attempts, fc.nat(), async (all, which) => {
+      fc.property(attempts, fc.nat(), async (all, which) => {
         const { events } = journalOf(all)
         fc.pre(events.length > 1)
         const index = which % (events.length - 1)
@@ -204,8 +204,8 @@ describe('the hash chain', () => {
     )
   })
 
-  it('uses canonical JSON, which is independent of key order', () => {
-    fc.assert(
+  it('uses canonical JSON, which is independent of key order', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (drawn) => {
         // JSON has no -0.
         const value: unknown = JSON.parse(JSON.stringify(drawn))

@@ -70,8 +70,8 @@ function narrowest(before: string, after: string): WordingEdit {
   return { from, to: before.length - kept, insert: after.slice(from, after.length - kept) }
 }
 
-test('a redline rebuilds both texts, and divides no figure, date or word', () => {
-  fc.assert(
+test('a redline rebuilds both texts, and divides no figure, date or word', async () => {
+  await fc.assert(
     fc.property(versions, ({ before, after }) => {
       const pieces = redlineOf(before.text, after.text)
       expectWhole(pieces, 'added', before)
@@ -84,8 +84,8 @@ test('a redline rebuilds both texts, and divides no figure, date or word', () =>
   )
 })
 
-test('a suggestion on a part of a figure, date or word is drawn on the whole of it', () => {
-  fc.assert(
+test('a suggestion on a part of a figure, date or word is drawn on the whole of it', async () => {
+  await fc.assert(
     fc.property(versions, ({ before, after }) => {
       const { edits } = drawnEdits(before.text, narrowest(before.text, after.text))
       expectWhole(piecesOf(before.text, edits), 'added', before)

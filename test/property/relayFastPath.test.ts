@@ -144,7 +144,7 @@ const stateOf = (log: readonly Uint8Array[]): Uint8Array => {
 test('[W3][W4][W5] the fast path and the full path give the same verdicts and the same log', async () => {
   let [fast, all] = [0, 0]
   await fc.assert(
-    fc.asyncProperty(steps, async (history) => {
+    fc.property(steps, async (history) => {
       const [full, room] = [fullPath(), roomPath()]
       const docs = [0, 1, 2].map((nth) => {
         const doc = new Y.Doc()
@@ -201,14 +201,14 @@ test('[W3][W4][W5] the fast path and the full path give the same verdicts and th
   expect(fast / all).toBeGreaterThan(0.1)
 })
 
-test('RangeSet behaves like a set of ids', () => {
+test('RangeSet behaves like a set of ids', async () => {
   const edit = fc.record({
     client: fc.nat(1),
     from: fc.nat(30),
     length: fc.integer({ min: 1, max: 8 }),
     inside: fc.boolean(),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edit, { maxLength: 40 }), (edits) => {
       const ranges = new RangeSet()
       const set = new Set<string>()

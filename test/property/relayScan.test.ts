@@ -21,7 +21,7 @@ const at = fc.nat(1000)
 const words = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 12 })
 /** Excludes `__proto__`, which the scan refuses. */
 const plainJson = fc
-  .jsonValue({ maxDepth: 3, noUnicodeString: false })
+  .jsonValue({ maxDepth: 3, stringUnit: 'binary' })
   .filter((value) => !JSON.stringify(value).includes('"__proto__"'))
 const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ kind: fc.constant('paragraph'), at, words }),
@@ -97,8 +97,8 @@ function write(all: readonly (readonly Step[])[]): Uint8Array[] {
   return updates
 }
 
-test('[W3] every valid update passes the scan, with the same clocks as Yjs decodes', () => {
-  fc.assert(
+test('[W3] every valid update passes the scan, with the same clocks as Yjs decodes', async () => {
+  await fc.assert(
     fc.property(sessions, (all) => {
       const updates = write(all)
       for (const update of updates.length > 0 ? [...updates, Y.mergeUpdates(updates)] : []) {
@@ -125,8 +125,8 @@ test('[W3] every valid update passes the scan, with the same clocks as Yjs decod
   )
 })
 
-test('[W2][W4][W5] a replica accepts each update once and converges, despite reordering and duplicates', () => {
-  fc.assert(
+test('[W2][W4][W5] a replica accepts each update once and converges, despite reordering and duplicates', async () => {
+  await fc.assert(
     fc.property(sessions, fc.array(fc.nat(1000), { maxLength: 40 }), (all, order) => {
       const updates = write(all)
       fc.pre(updates.length > 0)
@@ -189,8 +189,8 @@ function writeTogether(all: readonly (readonly Step[])[]): Uint8Array[] {
   ]
 }
 
-test('[W3] Yjs orders clients descending in merges, diffs and full states', () => {
-  fc.assert(
+test('[W3] Yjs orders clients descending in merges, diffs and full states', async () => {
+  await fc.assert(
     fc.property(sessions, (all) => {
       for (const update of writeTogether(all))
         scanUpdate(update, { struct: () => undefined, deletion: () => undefined })
@@ -244,8 +244,8 @@ test('[P4][W3] ascending or duplicate clients are malformed', () => {
     expect(validateAndApply(wrong, new Y.Doc())).toEqual({ kind: 'refused', code: 'malformed' })
 })
 
-test('[W3] a truncated update is malformed', () => {
-  fc.assert(
+test('[W3] a truncated update is malformed', async () => {
+  await fc.assert(
     fc.property(sessions, fc.nat(10_000), (all, cut) => {
       const [update] = write(all)
       fc.pre(update !== undefined)

@@ -52,8 +52,8 @@ class Writer {
   }
 }
 
-test('[W3] concurrent edits, undos and late updates from valid editors are never refused, even after compaction', () => {
-  fc.assert(
+test('[W3] concurrent edits, undos and late updates from valid editors are never refused, even after compaction', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 30, maxLength: 120, size: 'max' }), (steps) => {
       let replica = new Y.Doc()
       const writers = [0, 1, 2].map(() => new Writer())

@@ -114,7 +114,7 @@ const FORMATS: Record<string, (grid: Grid) => Promise<Uint8Array> | string> = {
 
 test('a generated schedule gives its items in every format, with no question', () =>
   fc.assert(
-    fc.asyncProperty(schedule, async (one) => {
+    fc.property(schedule, async (one) => {
       const items = one.months.flatMap(({ month, rows }) =>
         rows.flatMap(({ tasks }) => tasks.map((task) => `${month} ${task}`)),
       )

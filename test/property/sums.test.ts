@@ -109,9 +109,9 @@ function rolesIn({ plan, text }: ReadText) {
   )
 }
 
-test('[R14] each sum of any text is counted, the stated budget, a subtotal or left out', () => {
+test('[R14] each sum of any text is counted, the stated budget, a subtotal or left out', async () => {
   const seen = new Set()
-  fc.assert(
+  await fc.assert(
     fc.property(source, (markdown) => {
       const text = textOf(markdown)
       const sums = rolesIn(text)
@@ -124,8 +124,8 @@ test('[R14] each sum of any text is counted, the stated budget, a subtotal or le
   expect(seen).toEqual(new Set(SUM_ROLES))
 })
 
-test('[R14] a sum gets the role that a member gives it, and every other sum still has one', () => {
-  fc.assert(
+test('[R14] a sum gets the role that a member gives it, and every other sum still has one', async () => {
+  await fc.assert(
     fc.property(source, fc.nat(), fc.constantFrom(...SUM_ROLES), (markdown, pick, role) => {
       const { front, blocks, plan } = textOf(markdown)
       const sums = [...(plan.costs ?? []), ...(plan.budget?.leftOut ?? []), ...(plan.budget?.subtotals ?? [])]

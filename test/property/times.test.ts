@@ -59,8 +59,8 @@ const extended = (values: readonly string[]) =>
       longer: [added + gap + value, value + gap + added][place] ?? `${value}（${added}）`,
     }))
 
-test('words added to a time change its reading or make it words', () => {
-  fc.assert(
+test('words added to a time change its reading or make it words', async () => {
+  await fc.assert(
     fc.property(extended(TIMES), ({ value, longer }) => {
       expect(parseTime(value)).not.toBeNull()
       expect(parseTime(longer)).not.toEqual(parseTime(value))
@@ -69,8 +69,8 @@ test('words added to a time change its reading or make it words', () => {
   )
 })
 
-test('words added to a frequency change its count or make it words', () => {
-  fc.assert(
+test('words added to a frequency change its count or make it words', async () => {
+  await fc.assert(
     fc.property(extended(FREQUENCIES), ({ value, added, longer }) => {
       // The calendar takes a named day from the text.
       fc.pre(added !== '17日')
@@ -81,8 +81,8 @@ test('words added to a frequency change its count or make it words', () => {
   )
 })
 
-test('a span found in a sentence parses to the same value', () => {
-  fc.assert(
+test('a span found in a sentence parses to the same value', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...TIMES, ...FREQUENCIES, ...ADDED, '，', ' ')), (pieces) => {
       const text = pieces.join('')
       for (const { start, end, time } of timesIn(text))

@@ -65,7 +65,7 @@ const pick = <T>(list: readonly T[], at: number): T => list[at % list.length] as
 
 const LIMIT = { timeout: sampled(120_000, 900_000) }
 
-test.each(['zh-Hans', 'en'] as const)('a write holds, and changes nothing else: %s', LIMIT, (lang) => {
+test.each(['zh-Hans', 'en'] as const)('a write holds, and changes nothing else: %s', LIMIT, async (lang) => {
   const texts = TEXTS[lang]
   const { front, blocks: head } = readSource(
     lang === 'en' ? 'Work plan 2027\nGoals' : '2027年工作计划\n一、工作目标',
@@ -132,7 +132,7 @@ test.each(['zh-Hans', 'en'] as const)('a write holds, and changes nothing else: 
       }
     },
   )
-  fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(25, 3000) })
+  await fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(25, 3000) })
 })
 
 const TITLES = {
@@ -148,7 +148,7 @@ const totalOf = (text: ReadText): number =>
 test.each(['zh-Hans', 'en'] as const)(
   'a new title keeps all values, and a budget counts once: %s',
   LIMIT,
-  (lang) => {
+  async (lang) => {
     const { clauses: all, separators, owners } = TEXTS[lang]
     const head = lang === 'en' ? 'Work plan 2027\nActions' : '2027年工作计划\n一、主要措施'
     const property = fc.property(
@@ -193,6 +193,6 @@ test.each(['zh-Hans', 'en'] as const)(
         }
       },
     )
-    fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(25, 1500) })
+    await fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(25, 1500) })
   },
 )

@@ -187,10 +187,12 @@ async function planAt(place: Place): Promise<PlanId> {
 const expectedRows = ({ role, place }: Case): number =>
   role !== null && WRITERS[place].includes(role) ? MESSAGES.filter(({ writes }) => writes).length : 0
 
-const orderOf = (seed: number): number[] =>
-  fc.sample(
-    fc.shuffledSubarray([...MESSAGES.keys()], { minLength: MESSAGES.length, maxLength: MESSAGES.length }),
-    { seed, numRuns: 1 },
+const orderOf = async (seed: number): Promise<number[]> =>
+  (
+    await fc.sample(
+      fc.shuffledSubarray([...MESSAGES.keys()], { minLength: MESSAGES.length, maxLength: MESSAGES.length }),
+      { seed, numRuns: 1 },
+    )
   )[0] ?? []
 
 const anonymous = (): Person => new Person(fixture.server, '', fixture.chair.me)
@@ -211,7 +213,7 @@ scenario({
             : { person: people[role] }
       const clients = await connections(caller, plan)
       const [rows, bytes] = logged()
-      await sendAll(clients, orderOf(seed))
+      await sendAll(clients, await orderOf(seed))
       const [rowsAfter, bytesAfter] = logged()
       expect([one, rowsAfter - rows]).toEqual([one, expectedRows(one)])
       if (expectedRows(one) === 0) expect(bytesAfter).toBe(bytes)
@@ -230,7 +232,7 @@ scenario({
   soak: 300,
   run: async (seed) => {
     const { chair } = fixture
-    const order = orderOf(seed)
+    const order = await orderOf(seed)
     for (const revocation of REVOCATIONS) {
       const plan = await planAt('draft')
       const person = await chair.bring('member', `成员${seed}${revocation}`)

@@ -46,7 +46,7 @@ scenario({
   },
   run: async (seed) => {
     const { server, chair, member } = fixture
-    const [delay = 0] = fc.sample(fc.integer({ min: 0, max: 100 }), { seed, numRuns: 1 })
+    const [delay = 0] = await fc.sample(fc.integer({ min: 0, max: 100 }), { seed, numRuns: 1 })
     const plan = await chair.createPlan(SCHOOL_YEAR)
     const text = await extendLog(plan, chair.me.user.id)
     const moment = STATEMENTS[seed % (STATEMENTS.length + 1)] ?? delay

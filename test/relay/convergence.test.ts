@@ -40,6 +40,6 @@ scenario({
   title: '[P1][P2][P4] up to 5 replicas converge after 60 steps with disconnections and server kills',
   test: 1,
   soak: 1_000,
-  run: (seed) => runHistory(world, historyOf(HISTORIES, seed)),
+  run: async (seed) => runHistory(world, await historyOf(HISTORIES, seed)),
   recover: () => world.kill(),
 })

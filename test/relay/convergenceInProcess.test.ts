@@ -46,7 +46,7 @@ scenario({
   limit: 30_000,
   recover: reset,
   run: async (seed) => {
-    await runHistory(world, historyOf(HISTORIES, seed))
+    await runHistory(world, await historyOf(HISTORIES, seed))
     expect(local.faults).toEqual([])
   },
 })

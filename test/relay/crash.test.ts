@@ -44,7 +44,7 @@ scenario({
   recover: restart,
   run: async (seed) => {
     const { server, chair, member, delegate } = fixture
-    const [delay = 0] = fc.sample(fc.integer(KILL_MS), { seed, numRuns: 1 })
+    const [delay = 0] = await fc.sample(fc.integer(KILL_MS), { seed, numRuns: 1 })
     const plan = await chair.createPlan(SCHOOL_YEAR)
     const reader = await openRaw(delegate, plan)
     const writers: Writing[] = await Promise.all(

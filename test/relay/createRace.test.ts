@@ -32,7 +32,7 @@ scenario({
   run: async (seed) => {
     const { server, chair, member } = fixture
     const id = newPlanId()
-    const [order = []] = fc.sample(
+    const [order = []] = await fc.sample(
       fc.shuffledSubarray([...Array(OPENERS).keys()], { minLength: OPENERS, maxLength: OPENERS }),
       { seed, numRuns: 1 },
     )

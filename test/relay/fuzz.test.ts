@@ -123,7 +123,10 @@ async function sendBroken(target: Target, seed: number, numRuns: number): Promis
   const before = witness.text()
   let seen = 0
   witness.doc.on('update', () => (seen += 1))
-  const verdicts = await sendFrames(target.sender, fc.sample(brokenFrames(witness.doc), { seed, numRuns }))
+  const verdicts = await sendFrames(
+    target.sender,
+    await fc.sample(brokenFrames(witness.doc), { seed, numRuns }),
+  )
   expect([verdicts.length, seen, await target.rows()]).toEqual([numRuns, 0, 1])
   await expectUnharmed(target, witness)
   expect([await target.rows(), witness.text()]).toEqual([2, `${before}<paragraph>还活着</paragraph>`])
@@ -139,7 +142,7 @@ async function sendMutated(target: Target, seed: number, numRuns: number): Promi
     { arbitrary: fc.constantFrom(...valid).chain(mutated), weight: 9 },
     updatesWithBadNumber(creatorId(witness.doc), UNUSUAL_NUMBERS),
   )
-  const verdicts = await sendFrames(target.sender, fc.sample(framed(updates), { seed, numRuns }))
+  const verdicts = await sendFrames(target.sender, await fc.sample(framed(updates), { seed, numRuns }))
   expect(verdicts).toHaveLength(numRuns)
   await expectUnharmed(target, witness)
   return (await target.rows()) - 2

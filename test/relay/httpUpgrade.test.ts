@@ -70,7 +70,9 @@ test.each([
   const { stream } = await dial(new URL(server.url))
   const head = `GET ${path} HTTP/1.1\r\nHost: ${host}\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n`
   stream.write(`${head}Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n`)
-  const [answer] = await new Promise<Buffer[]>((resolve) => stream.once('data', (data) => resolve([data])))
+  const [answer] = await new Promise<Buffer[]>((resolve) =>
+    stream.once('data', (data: Buffer) => resolve([data])),
+  )
   expect(String(answer)).toContain(`HTTP/1.1 ${status} `)
   expect(server.log).not.toContain('fault')
   stream.destroy()

@@ -36,7 +36,7 @@ scenario({
   recover: passAll,
   run: async (seed) => {
     const { chair, member } = fixture
-    const [cut] = fc.sample(CUTS, { seed, numRuns: 1 })
+    const [cut] = await fc.sample(CUTS, { seed, numRuns: 1 })
     if (cut === undefined) throw new Error('no cut was drawn')
     const plan = await chair.createPlan(SCHOOL_YEAR)
     const victim = await openRaw(member, plan, { via: network.url })
@@ -73,7 +73,7 @@ scenario({
   recover: passAll,
   run: async (seed) => {
     const { chair, member } = fixture
-    const [{ piece, ms } = { piece: 1, ms: 1 }] = fc.sample(
+    const [{ piece, ms } = { piece: 1, ms: 1 }] = await fc.sample(
       fc.record({ piece: fc.integer({ min: 100, max: 1_500 }), ms: fc.nat(2) }),
       { seed, numRuns: 1 },
     )

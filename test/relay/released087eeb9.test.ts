@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { loadProgress } from '../../server/plugins/year/progress/loadProgress.ts'
 import { verifyBundle } from '#shared/documents/bundle/verify.ts'
 import { READING } from '#shared/record/progress/baseline.ts'
@@ -20,7 +21,7 @@ test.each(['gongni.sqlite', 'backup.sqlite'])(
       const wanted = path.endsWith('/baseline') ? { ...response, reading: READING } : response
       if (!rereadPaths.has(path)) expect(await getJson(chair, path), path).toMatchObject(wanted)
     }
-    for (const [name, id] of Object.entries<never>(plans))
+    for (const [name, id] of Object.entries<PlanId>(plans))
       expect(await textFor(chair, id), name).toBe(expected.texts[id])
     for (const plan of [plans.adopted, plans.english]) {
       const bundle = await getBytes(chair, `/plans/${plan}/bundle`)

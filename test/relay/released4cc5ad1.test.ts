@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, onTestFinished, test } from 'vitest'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { loadProgress } from '../../server/plugins/year/progress/loadProgress.ts'
 import { verifyBundle } from '#shared/documents/bundle/verify.ts'
 import type { Plan } from '#shared/plan/plan.ts'
@@ -52,7 +53,7 @@ async function expectSameContent(chair: Person): Promise<void> {
     const wanted = path.endsWith('/baseline') ? { ...response, reading: READING } : response
     if (!rereadPaths.has(path)) expect(await getJson(chair, path), path).toMatchObject(wanted)
   }
-  for (const [name, id] of Object.entries<never>(plans))
+  for (const [name, id] of Object.entries<PlanId>(plans))
     expect(await textFor(chair, id), name).toBe(expected.texts[id])
   for (const [plan, csv] of Object.entries(expected.csv))
     expect((await getBytes(chair, `/plans/${plan}/export/csv?total=true`)).toString()).toBe(csv)

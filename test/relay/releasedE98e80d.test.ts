@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { verifyBundle } from '#shared/documents/bundle/verify.ts'
 import { gongni } from '../harness/command.ts'
 import { enter, Person, Server } from '../harness/relayProcess.ts'
@@ -30,7 +31,7 @@ describe('e98e80d', () => {
   async function expectSameContent(chair: Person) {
     for (const [path, response] of Object.entries<object>(expected.responses))
       if (!rereadPaths.includes(path)) expect(await getJson(chair, path), path).toMatchObject(response)
-    for (const [name, id] of Object.entries<never>(plans))
+    for (const [name, id] of Object.entries<PlanId>(plans))
       expect(await textFor(chair, id), name).toBe(expected.texts[id])
     const bundle = await getBytes(chair, `/plans/${plans.adopted}/bundle`)
     expect(await verifyBundle(bundle, { code })).toMatchObject({ ok: true })

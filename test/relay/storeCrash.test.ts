@@ -169,7 +169,7 @@ scenario({
   soak: 5_000,
   run: async (seed) => {
     const { before, after, plan, text, crashed } = await (checkpoint ??= checkpointed())
-    const [pages] = fc.sample(
+    const [pages] = await fc.sample(
       fc.uniqueArray(fc.nat(after.byteLength / 4096), { maxLength: 200, size: 'max' }),
       {
         seed,

@@ -62,9 +62,9 @@ const check = (sizes: { level: number; shortHeight: number }[], pick: number): v
   expect(drifts.filter((drift) => drift < 0 || drift > MAX_DRIFT)).toEqual([])
 }
 
-test('every card is shown or counted, none overlaps, and none is far from its passage', () => {
+test('every card is shown or counted, none overlaps, and none is far from its passage', async () => {
   const card = fc.record({ level: fc.nat(2_000), shortHeight: fc.integer({ min: 50, max: 260 }) })
-  fc.assert(fc.property(fc.array(card, { maxLength: 60, size: 'max' }), fc.nat(60), check), {
+  await fc.assert(fc.property(fc.array(card, { maxLength: 60, size: 'max' }), fc.nat(60), check), {
     seed: 1,
     numRuns: 500,
   })

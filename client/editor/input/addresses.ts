@@ -5,6 +5,7 @@ import { type EditorState, Plugin, PluginKey, type Transaction } from '@tiptap/p
 import { ReplaceStep } from '@tiptap/pm/transform'
 import type { EditorView } from '@tiptap/pm/view'
 import { isLocalEdit } from '../yjs/binding.ts'
+import { transferOf } from '../transferOf.ts'
 
 type Range = { from: number; to: number }
 /** A link that shows its own address, less the `scheme` that its words leave out. */
@@ -64,7 +65,7 @@ function ownLinksAt(doc: Node, edit: Range): OwnLink[] {
 
 function withEdit(edits: Edits, tr: Transaction): Edits {
   let { typed, links } = edits
-  const isPasted = tr.getMeta('uiEvent') !== undefined
+  const isPasted = transferOf(tr) !== undefined
   for (const [index, step] of tr.steps.entries()) {
     const [map, doc] = [step.getMap(), tr.docs[index]]
     if (!(step instanceof ReplaceStep) || doc === undefined) continue

@@ -18,6 +18,7 @@ import { CHANGES_IDS, newBlockId } from '../schema/ids.ts'
 import { bindingOf, isLocalEdit } from '../yjs/binding.ts'
 import { type CutLine, readCut, storeCut } from './storedCut.ts'
 import { changedRange } from '../yjs/changeMapping.ts'
+import { transferOf } from '../transferOf.ts'
 
 /** A block. `from` and `to` are those of its words. */
 type Line = { id: unknown; position: number; from: number; to: number; words: string; isCell: boolean }
@@ -150,7 +151,7 @@ function followCut(
   const [first] = transactions
   const cut = before.doc === after.doc ? undefined : cutOf(after)
   if (cut === undefined || first === undefined) return null
-  const event: unknown = first.getMeta('uiEvent')
+  const event = transferOf(first)
   if (event === 'cut') cut.lines = takenLines(before, after.doc)
   if (event === 'cut' || (event === undefined && cut.lines.length === 0)) return null
   // A drag leaves the clipboard as it is.

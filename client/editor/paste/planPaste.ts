@@ -38,9 +38,9 @@ export const PlanPaste = Extension.create<{ onRead: OnRead }>({
               return false
             },
           },
-          handleDrop: (view, { clientX, clientY }, { content }, isMove) => {
+          handleDrop: (view, { clientX, clientY }, { content }, moved) => {
             const target = view.dragging && view.posAtCoords({ left: clientX, top: clientY })
-            if (!target || !dropLines(editor, content.content, target.pos, isMove)) return false
+            if (!target || !dropLines(editor, content.content, target.pos, moved !== false)) return false
             view.focus()
             return true
           },

@@ -14,7 +14,7 @@ import { pageDecorator } from './pageDecorations.ts'
 
 /**
  * Decorations indexed by block. DecorationSet's lookup is linear per block, which makes 25 million steps per
- * key at 5,000 blocks. Implements what `iterDeco` and `DecorationGroup` in prosemirror-view 1.42 call, including the
+ * key at 5,000 blocks. Implements what `iterDeco` and `DecorationGroup` in prosemirror-view 1.46 call, including the
  * private `locals`, `localsInner`, `members`, `eq` and `Decoration.copy`, and calls the private `eq` of decorations and their sets.
  */
 export class BlockDecorations implements DecorationSource {

@@ -8,6 +8,7 @@ import { bindingOf } from '../yjs/binding.ts'
 import { Pacer } from './pacer.ts'
 import { labelledTextOf, readerOf, typedBlock } from './typedPlan.ts'
 import { pluginExtension } from '../pluginExtension.ts'
+import { transferOf } from '../transferOf.ts'
 
 export const periodKey = new PluginKey('keepPeriod')
 
@@ -39,7 +40,7 @@ function periodKeeper(editor: Editor, doc: Y.Doc): () => void {
     if (!transaction.docChanged) return
     previous = editor.state
     // Enter and a key in a table are typing too.
-    isTyping = typedBlock(transaction) !== null || (editor.isFocused && !transaction.getMeta('uiEvent'))
+    isTyping = typedBlock(transaction) !== null || (editor.isFocused && !transferOf(transaction))
   }
   const onWritten = ({ local, changedParentTypes }: Y.Transaction): void => {
     if (!local || !(changedParentTypes as Map<unknown, unknown>).has(doc.getXmlFragment(BODY))) return

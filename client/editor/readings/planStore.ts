@@ -9,6 +9,7 @@ import { isLong } from '../layout/longText.ts'
 import { isInOneUndo } from '../yjs/undo.ts'
 import { Pacer, PAUSE_MS } from './pacer.ts'
 import { shownPlanOf, typedPlanOf, type TypedPlanState } from './typedPlan.ts'
+import { transferOf } from '../transferOf.ts'
 
 /** A busy meeting never pauses, so colleagues' edits are published at least this often. */
 const MAX_REMOTE_WAIT_MS = 2_000
@@ -23,7 +24,7 @@ type PlanStore = Observable<TypedPlanState | null> & {
 const isTyping = (editor: Editor, transaction: Transaction): boolean =>
   editor.isFocused &&
   !isChangeOrigin(transaction) &&
-  transaction.getMeta('uiEvent') === undefined &&
+  transferOf(transaction) === undefined &&
   transaction.steps.every((step) => step instanceof ReplaceStep)
 
 function createPlanStore(editor: Editor): PlanStore {

@@ -1,4 +1,4 @@
-/** Private API: calls prosemirror-view's `domObserver.suppressSelectionUpdates`. */
+/** Private API: calls prosemirror-view's `domSel.suppressChanges`. */
 import type { EditorView } from '@tiptap/pm/view'
 
 /**
@@ -6,7 +6,7 @@ import type { EditorView } from '@tiptap/pm/view'
  * and then sets the cursor by text offset. ProseMirror restores its own selection afterwards.
  */
 export function keepDomSelection(view: EditorView): void {
-  const { domObserver } = view as EditorView & { domObserver: { suppressSelectionUpdates: () => void } }
-  domObserver.suppressSelectionUpdates()
+  const { domSel } = view as EditorView & { domSel: { suppressChanges: () => void } }
+  domSel.suppressChanges()
   document.getSelection()?.collapseToEnd()
 }

@@ -55,7 +55,7 @@ export type Edit = { update: Uint8Array; vector: Uint8Array }
 
 /** What `write` does to `doc`, under this client id, with the period and the comments' positions. Null if nothing. */
 function editOf(doc: Y.Doc, client: number, write: () => void): Edit | null {
-  let update: Uint8Array | null = null
+  let update = null as Uint8Array | null
   doc.clientID = client
   doc.once('update', (made: Uint8Array) => (update = made))
   doc.transact(({ deleteSet }) => {

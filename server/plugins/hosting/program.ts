@@ -60,17 +60,13 @@ function placesOf(name: string, folder: string): string[] {
 
 /**
  * The folders of the packages that a package needs, by their place in a copy at `target`. They may lie among other
- * programs' packages, as after `npm install`. The package's own optional ones are Node binaries, and are left out.
+ * programs' packages, as after `npm install`.
  */
 export function dependenciesOf(folder: string, target: string): Map<string, string> {
   const sources = new Map([[target, folder]])
   for (const [place, source] of sources) {
     const { dependencies, optionalDependencies, peerDependencies } = manifestIn(source)
-    const names = {
-      ...dependencies,
-      ...(place === target ? {} : { ...optionalDependencies, ...peerDependencies }),
-    }
-    for (const name of Object.keys(names)) {
+    for (const name of Object.keys({ ...dependencies, ...optionalDependencies, ...peerDependencies })) {
       const found = placesOf(name, source).find((one) => existsSync(one))
       if (found === undefined) continue
       const visible = placesOf(name, place).find((one) => sources.has(one))

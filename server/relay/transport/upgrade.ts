@@ -60,7 +60,7 @@ function asRequest({ url, headers }: IncomingMessage): Request {
  */
 export function handleUpgrades({ server, sockets, fetch, onSocket, onFault }: UpgradeOptions): void {
   const handle: (...given: Parameters<UpgradeListener>) => Promise<void> = async (request, stream, head) => {
-    let admitted: Admitted | null = null
+    let admitted = null as Admitted | null
     const upgrading: UpgradeContext = {
       incoming: request,
       admit: (as) => {
@@ -68,7 +68,7 @@ export function handleUpgrades({ server, sockets, fetch, onSocket, onFault }: Up
       },
     }
     const { status, headers } = await fetch(asRequest(request), upgrading)
-    const as: Admitted | null = admitted
+    const as = admitted
     if (stream.destroyed) return
     if (as === null) refuse(stream, status, headers.get('www-authenticate'))
     else sockets.handleUpgrade(request, stream, head, (socket) => onSocket(socket, stream, as))

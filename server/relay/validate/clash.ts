@@ -78,7 +78,9 @@ class ClashFinder {
     )
     // Yjs would drop what is written into a deleted block.
     if (left instanceof Y.GC || right instanceof Y.GC || holder?.deleted) return true
-    const named = typeof item.parent === 'string' ? rootType(doc, item.parent) : holder && typeOf(holder)
+    // A decoded item names a root type by a string, which Yjs's types leave out.
+    const root: unknown = item.parent
+    const named = typeof root === 'string' ? rootType(doc, root) : holder && typeOf(holder)
     const { parent, parentSub } = left ?? right ?? { parent: named, parentSub: item.parentSub }
     // An item that refers only to new ones is in their place.
     if (!(parent instanceof Y.AbstractType)) return false

@@ -2,7 +2,7 @@
 import { createPublicKey, generateKeyPairSync, sign, verify } from 'node:crypto'
 
 export const generatePrivateKey = (): string =>
-  generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString()
+  generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' })
 
 export const publicKeyOf = (privateKey: string): string =>
   Buffer.from(createPublicKey(privateKey).export({ format: 'jwk' }).x ?? '', 'base64url').toString('hex')

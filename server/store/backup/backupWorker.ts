@@ -7,5 +7,5 @@ import { writeDaily } from './writeDaily.ts'
 const jobs = { findBackups, stageBackup, writeDaily }
 export type BackupJobs = typeof jobs
 
-const { name, input } = workerData as { name: keyof BackupJobs; input: never }
-parentPort?.postMessage(await jobs[name](input), [])
+const { name, input } = workerData as { name: keyof BackupJobs; input: unknown }
+parentPort?.postMessage(await Reflect.apply(jobs[name], undefined, [input]), [])

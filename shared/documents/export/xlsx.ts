@@ -1,10 +1,12 @@
+// The other entries compress in `blob:` workers, which the page's content security policy blocks.
 import writeExcelFile, {
   type Cell,
   type CellObject,
   type Feature,
+  type FileContent,
   type Row,
-  type Sheet,
-} from 'write-excel-file/universal'
+  type SheetOptions,
+} from 'write-excel-file/universal-single-thread'
 import type { Plan } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import { type BudgetEntry, totalBudget, uncountedSums } from '#shared/reading/budget/total.ts'
@@ -25,7 +27,7 @@ import {
 import type { SheetTable } from './sheetTable.ts'
 import { sumFormulas } from './xlsxFormulas.ts'
 
-type SheetWithSums = Sheet<Blob> & Pick<SheetTable, 'sums'>
+type Sheet = SheetOptions<FileContent> & Pick<SheetTable, 'sums'> & { data: Row[] }
 
 const GOAL_COLUMNS: readonly ExportColumn[] = [
   'text',
@@ -74,7 +76,7 @@ function cell(value: string | number = ''): CellObject {
   if (typeof value === 'number') return { ...STYLE, type: Number, value }
   const text = value.length > MAX_CELL_LENGTH ? `${value.slice(0, MAX_CELL_LENGTH - 1)}…` : value
   // The text format keeps "=…" from becoming a formula when the cell is edited.
-  return { ...STYLE, type: String, format: '@', value: text }
+  return { ...STYLE, type: String, format: '@', value: printable(text) }
 }
 
 /** Sets the height, because not every viewer fits a row to its wrapped text. */
@@ -109,9 +111,9 @@ export async function writeXlsx(
     [...totalLines, ...keptLines(plan)],
     adoption ? adoptionLines(adoption, lang, locale) : [],
   ].flatMap((lines) =>
-    lines.length > 0 ? [[], ...lines.map((line) => [line.slice(0, MAX_CELL_LENGTH)])] : [],
+    lines.length > 0 ? [[], ...lines.map((line) => [printable(line.slice(0, MAX_CELL_LENGTH))])] : [],
   )
-  const sheet = (name: string, columns: readonly ExportColumn[], rows: readonly SheetRow[]): Sheet<Blob> => {
+  const sheet = (name: string, columns: readonly ExportColumn[], rows: readonly SheetRow[]): Sheet => {
     const widths = columns.map((column) =>
       columnWidth(
         [labels.columns, ...rows].map((row) => row[column]),
@@ -164,7 +166,9 @@ function bodyRows({ rows, widths, sums }: SheetTable): Row[] {
   const sumWidths = widths.with(0, sum(widths.slice(0, column)))
   return rows.map((row, index) =>
     rowCells(row, isSum.has(index) ? sumWidths : widths).map((plain, at): Cell => {
-      const own = at === column ? { ...(hasFormula.has(index) && EMPTY_SUM), ...asMoney(plain) } : plain
+      const money =
+        hasFormula.has(index) && plain.value === undefined ? { ...plain, ...EMPTY_SUM } : asMoney(plain)
+      const own = at === column ? money : plain
       if (!isSum.has(index)) return at === 0 ? { ...own, align: 'center' } : own
       if (at > 0 && at < column) return null
       return { ...own, ...SUM_STYLE, ...(at <= column && BOLD), ...(at === 0 && { columnSpan: column }) }
@@ -172,10 +176,14 @@ function bodyRows({ rows, widths, sums }: SheetTable): Row[] {
   )
 }
 
-function tableSheet(table: SheetTable): SheetWithSums {
+function tableSheet(table: SheetTable): Sheet {
   const { title, name = title, summary, columns, widths, notes = [] } = table
   /** Across all columns, in a font of `scale` times the usual size. */
-  const line = (text: string, style: Partial<CellObject> = {}, scale = 1): Row =>
+  const line = (
+    text: string,
+    style: Pick<CellObject, 'fontWeight' | 'align' | 'fontSize'> = {},
+    scale = 1,
+  ): Row =>
     rowCells([text], [sum(widths) / scale]).map(({ height = 0, ...own }) => ({
       ...own,
       borderStyle: undefined,
@@ -204,7 +212,7 @@ export const writeTablesXlsx = (tables: SheetTable[], lang: Plan['lang']): Promi
   writeWorkbook(tables.map(tableSheet), lang)
 
 /** Shrinks a sheet that is too wide for the page when it is printed. */
-const FIT_TO_WIDTH: Feature<Blob> = {
+const FIT_TO_WIDTH: Feature<string | FileContent> = {
   files: {
     transform: {
       'xl/worksheets/sheet{id}.xml': {
@@ -218,7 +226,7 @@ const FIT_TO_WIDTH: Feature<Blob> = {
 }
 
 /** Repeats each sheet's header, which is its last frozen row, on every printed page. */
-function printTitles(sheets: readonly Sheet<Blob>[]): Feature<Blob> {
+function printTitles(sheets: readonly Sheet[]): Feature<string | FileContent> {
   const transform = (xml: string): string => {
     const names = Array.from(xml.matchAll(/<sheet [^>]*name="([^"]*)"/gu), ([, name = ''], index) => {
       const row = sheets[index]?.stickyRowsCount ?? 1
@@ -230,30 +238,11 @@ function printTitles(sheets: readonly Sheet<Blob>[]): Feature<Blob> {
   return { files: { transform: { 'xl/workbook.xml': { transform } } } }
 }
 
-/** Makes a text read back as it was typed. */
-function escapeText(text: string): string {
-  // Spreadsheets read `_x0041_` as A.
-  const escaped = printable(text)
-    .replace(/\p{Noncharacter_Code_Point}/gu, '')
-    .replace(/_(?=x[\da-f]{4}_)/giu, '_x005F_')
-  // The library looks texts up in a plain object, which already has `constructor`. It drops this character afterwards.
-  return escaped in Object.prototype ? `${escaped}\uFDD0` : escaped
-}
-
-function escapeCell(content: Cell): Cell {
-  if (typeof content === 'string') return escapeText(content)
-  const hasText = typeof content === 'object' && content !== null && 'value' in content
-  return hasText && typeof content.value === 'string'
-    ? { ...content, value: escapeText(content.value) }
-    : content
-}
-
-async function writeWorkbook(sheets: SheetWithSums[], lang: Plan['lang']): Promise<Uint8Array> {
-  const escaped = sheets.map((sheet) => ({ ...sheet, data: sheet.data.map((row) => row.map(escapeCell)) }))
-  const blob = await writeExcelFile(escaped, {
+async function writeWorkbook(sheets: Sheet[], lang: Plan['lang']): Promise<Uint8Array> {
+  const bytes = await writeExcelFile(sheets, {
     fontFamily: lang === 'en' ? 'Calibri' : '宋体',
     fontSize: 11,
     features: [FIT_TO_WIDTH, printTitles(sheets), sumFormulas(sheets)],
-  }).toBlob()
-  return new Uint8Array(await blob.arrayBuffer())
+  }).toArrayBuffer()
+  return new Uint8Array(bytes)
 }

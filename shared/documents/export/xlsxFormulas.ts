@@ -1,5 +1,5 @@
-/** Gives a sheet's sums their formulas. The library writes a formula or a value, but a preview needs both. */
-import type { Feature } from 'write-excel-file/universal'
+/** Gives a sheet's sums their formulas. The library's own cannot have both a number format and an empty text as their value. */
+import type { Feature, FileContent } from 'write-excel-file/universal-single-thread'
 import type { Formula, SheetTable } from './sheetTable.ts'
 
 /** Excel reports a file with more as damaged, so such a sum stays a number. */
@@ -32,7 +32,7 @@ function formulaText(
 /** `sheets` are in the workbook's order, each with the number of rows above its table's body. */
 export function sumFormulas(
   sheets: readonly (Pick<SheetTable, 'sums'> & { stickyRowsCount?: number })[],
-): Feature<Blob> {
+): Feature<string | FileContent> {
   const transform = (xml: string, _: unknown, { sheetIndex }: { sheetIndex: number }): string => {
     const { sums, stickyRowsCount = 0 } = sheets[sheetIndex] ?? {}
     if (sums === undefined) return xml

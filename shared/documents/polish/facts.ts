@@ -78,7 +78,6 @@ function keysOf({ 0: text, groups = {} }: RegExpExecArray): string[] {
   return start ? [`${start}~${key}${detail}`, start, key, key + detail] : [key + detail, key]
 }
 
-const escape = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/]/gu, '\\$&')
 const CLAUSE = /(?:《[^《》]*》|(?<=\d),(?=\d{3})|[.:](?=\d)|[^，。；：！？,.;:!?\t])+/gu
 
 export const unnumberedClauses = (text: string): string[] =>
@@ -89,7 +88,7 @@ export function factsIn(text: string, people: readonly string[]): LocatedFact[] 
   const names = people.map(bare).filter((name) => name.length > 1)
   const spaced = names
     .sort((a, b) => b.length - a.length)
-    .map((name) => name.split('').map(escape).join('\\s*'))
+    .map((name) => Array.from(name, (char) => RegExp.escape(char)).join('\\s*'))
   const named = new RegExp(
     ['《[^《》]*》', ...spaced.map((name) => `(?<![a-z])${name}(?![a-z])`), PERSON].join('|'),
     'giu',

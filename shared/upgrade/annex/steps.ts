@@ -9,13 +9,11 @@ export type AnnexRow = { row: TitledRow; front: Pick<Front, 'annexVersion'>; tit
 /** A shorter rest says too little: 完成. */
 const MIN_LENGTH = 3
 
-const literal = (words: string): string => words.replace(/[$()*+.?[\\\]^{|}]/gu, '\\$&')
-
 /** The phrases that give a value and say nothing else, where they start or end a title. */
 function repeatsOf({ entry: { words = {}, fixed }, cells, cost }: TitledRow): string[] {
   // After a correction, the sentence and the column may differ.
   if (fixed.length > 0) return []
-  const inTitle = (value = ''): string => (cells.title.includes(value) ? literal(value) : '')
+  const inTitle = (value = ''): string => (cells.title.includes(value) ? RegExp.escape(value) : '')
   const [owners, budget] = [inTitle(cells.owners), cost ? inTitle(words.budget) : '']
   // In a title with two dates, each belongs to its own words.
   const isOnlyTime =

@@ -1,4 +1,4 @@
-/** The Linux download and the npm package, built from the working tree without a network. The client must be built. */
+/** The Linux download and the npm package, built from the working tree and npm's cache. The client must be built. */
 import { execFileSync } from 'node:child_process'
 import {
   cpSync,

@@ -27,10 +27,9 @@ async function play(office: Office, seed: number): Promise<void> {
     await office.devices.join(computer)
     await computer.backups.runNow()
   }
-  for (const { name, computer: index, pick } of fc.sample(turn, {
+  for (const { name, computer: index, pick } of await fc.sample(fc.noBias(turn), {
     seed,
     numRuns: STEP_COUNT,
-    unbiased: true,
   })) {
     const [step, computer] = [STEPS[name], office.computers[index]]
     if (step === undefined || computer === undefined) throw new Error(`no ${name} on computer ${index}`)

@@ -28,6 +28,7 @@ test.each([
   ['es.typed-array.with', ['Int8Array', 'with']],
   ['es.json.is-raw-json', ['JSON', 'isRawJSON']],
   ['es.set.union.v2', ['Set', 'union']],
+  ['es.regexp.escape', ['RegExp', 'escape']],
   ['es.uint8-array.from-hex', ['Uint8Array', 'fromHex']],
   ['web.url-search-params.size', ['URLSearchParams', 'size']],
 ])('a browser needs %s if it lacks %j', (module, builtIn) => {

@@ -6,8 +6,8 @@ const numbers = (count: number): number[] => Array.from({ length: count }, (_, i
 const startsOf = (chunks: readonly number[][]): Set<number> =>
   new Set(chunks.flatMap(([first]) => first ?? []))
 
-test('[T14] chunks concatenate to the input, and none is empty or too large', () => {
-  assert(
+test('[T14] chunks concatenate to the input, and none is empty or too large', async () => {
+  await assert(
     property(nat(2_000), array(nat(2_000)), (count, starts) => {
       const chunks = splitIntoChunks(numbers(count), new Set(starts))
       expect(chunks.flat()).toEqual(numbers(count))

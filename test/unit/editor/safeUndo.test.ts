@@ -113,8 +113,8 @@ test('[T5] a new table keeps all its cells once a colleague has written in one',
   expect(textsOf(b)).toEqual([GOAL, '', '赵敏'])
 })
 
-test('[T5] a colleague’s edits in another block never cost an undo step', () => {
-  assert(
+test('[T5] a colleague’s edits in another block never cost an undo step', async () => {
+  await assert(
     property(array(tuple(nat(3), nat(40), nat(40)), { maxLength: 8 }), (steps) => {
       const { a, b, manager, skipped, edit } = connect(GOAL, '经费3000元。', '其他')
       for (const [index, [kind, x, y]] of steps.entries()) {

@@ -300,8 +300,8 @@ describe('[P7][R8] an unreadable .docx is refused with a reason', () => {
     expect(await readInput(bytes, 'plan.docx', TextDecoder)).toMatchObject({ ok: false, why }),
   )
 
-  test('700 mutations of a real file neither crash nor hang', () => {
-    fc.assert(
+  test('700 mutations of a real file neither crash nor hang', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(LIBREOFFICE.length - 1), fc.nat(255)), { minLength: 1, maxLength: 20 }),
         (changes) => {

@@ -172,9 +172,8 @@ const importOn = (version: string) =>
 
 test('an import on an older Node names the version that it needs', async () => {
   const needed = manifest.engines.node.replace('>=', '')
-  await expect(importOn('20.19.0')).rejects.toThrow(`needs Node ${needed} or newer, and this is Node 20.19.0`)
-  expect((await importOn('22.12.0')).stderr).toContain(`needs Node ${needed}`)
-  expect((await importOn(`${needed}.0`)).stderr).not.toContain('needs Node')
+  await expect(importOn('24.24.0')).rejects.toThrow(`needs Node ${needed} or newer, and this is Node 24.24.0`)
+  expect((await importOn(`${needed}.0.0`)).stderr).toBe('')
 })
 
 test('starts no server, worker or process, opens no database and writes no file', async () => {

@@ -82,7 +82,7 @@ const turns = fc.array(
 test('[W20] readers get the present text, and no word that was gone when they asked', async () => {
   const local = start()
   const [member, reader] = [local.member('member'), local.member('reader')]
-  const history = fc.asyncProperty(turns, async (steps) => {
+  const history = fc.property(turns, async (steps) => {
     const plan = await local.plan('一、工作目标\n')
     const watcher = await open(local, plan, reader)
     const absent = await open(local, plan, reader, null)

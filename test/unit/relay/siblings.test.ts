@@ -87,13 +87,13 @@ test('[P4][W3] a letter between two known texts does not take the fast path', as
   expect(await outcomeOf(between(FIRST.letters, SECOND.letters, 'letter'))).toBe('corrupted')
 })
 
-test('ParentIndex maps exactly the added ids to their text', () => {
+test('ParentIndex maps exactly the added ids to their text', async () => {
   const run = fc.record({
     from: fc.nat(30),
     length: fc.integer({ min: 1, max: 8 }),
     text: fc.record({ client: fc.constantFrom(1, 4_294_967_295), clock: fc.nat(1) }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(run, { maxLength: 30 }), (runs) => {
       const index = new ParentIndex()
       const known = new Map<number, TextId>()

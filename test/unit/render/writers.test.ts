@@ -48,7 +48,7 @@ describe('Markdown', () => {
     expect(toHtml(FORMATTED_PLAN)).toContain(html)
   })
 
-  test('text is never read as markup, and no delimiter is left as text', () => {
+  test('text is never read as markup, and no delimiter is left as text', async () => {
     const unit = fc.constantFrom(...'\\`*_[]()<>|~&#!-+=.:1a 字，'.split(''), '<img>', '&lt;', '---', '😀')
     const run = fc.record({
       type: fc.constant('text'),
@@ -58,7 +58,7 @@ describe('Markdown', () => {
         { maxLength: 2 },
       ),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(run, { minLength: 1, maxLength: 4 }), (runs) => {
         const expected = parser.utils.escapeHtml(runs.map(({ text }) => text).join('')).trim()
         for (const block of [

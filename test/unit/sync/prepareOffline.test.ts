@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import type { Me } from '#shared/wire/api.ts'
 import { prepareOffline } from '../../../client/features/status/prepareOffline.ts'
 import { primePages } from '../../../client/sw/primePages.ts'
 
@@ -8,7 +9,7 @@ vi.mock(import('../../../client/lib/ourServer.ts'), () => ({ pageRelease: () => 
 vi.mock(import('../../../client/sync/plans/backgroundCopy.ts'), () => ({ copyCurrentPlans: async () => {} }))
 vi.mock(import('../../../client/sync/storage/deviceIndex.ts'), () => ({ knownPlans: async () => [] }))
 
-const ME = { user: { id: 'li' }, committee: { id: 'school' }, role: 'member' } as never
+const ME = { user: { id: 'li' }, committee: { id: 'school' }, role: 'member' } as Me
 const PAGE_MS = 200
 /** The first run starts after a second, and primes twice. This is the middle of its second pass. */
 const LAST_PASS_MS = 1_000 + 1.5 * PAGE_MS

@@ -14,7 +14,7 @@ import { textOf } from '../../harness/operations.ts'
 const gapsOf = (text: string): number[] =>
   Array.from({ length: text.length + 1 }, (_, at) => at).filter((at) => text.slice(0, at).isWellFormed())
 
-test('edits across line breaks, formats and surrogate pairs reach a colleague as the blocks have them', () => {
+test('edits across line breaks, formats and surrogate pairs reach a colleague as the blocks have them', async () => {
   const edits = array(tuple(nat(20), nat(20), constantFrom('', '春游', '𠮷田', '𠮶', '甲\n乙', '\n')), {
     maxLength: 4,
   })
@@ -25,7 +25,7 @@ test('edits across line breaks, formats and surrogate pairs reach a colleague as
     text: '组织春游\n𠮷田体检\n读书',
     marks: [{ name: 'bold', from: 1, to: 3 }],
   }
-  assert(
+  await assert(
     property(edits, (ranges) => {
       const [doc, theirs] = [new Y.Doc(), new Y.Doc()]
       doc.on('update', (update: Uint8Array) => Y.applyUpdate(theirs, update))

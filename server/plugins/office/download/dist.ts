@@ -2,7 +2,8 @@
 import { statSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { exitWith, orExit } from '../../../lib/errors.ts'
-import { buildDownloads, isTarget, DOWNLOAD_TARGETS } from './archives.ts'
+import { buildDownloads, isTarget } from './archives.ts'
+import { DOWNLOAD_TARGETS } from './nodePackage.ts'
 
 const { values } = orExit(() =>
   parseArgs({

@@ -46,6 +46,7 @@ const linuxLauncher = (
 else
   status=$?
   case $status:$error in
+    *libatomic*) advice='这台电脑缺少系统库 libatomic，请管理员安装 libatomic1（有的系统叫 libatomic）。' ;;
     *GLIBC*) advice='这台电脑的系统太旧，请升级系统，或装在另一台电脑上。' ;;
     *'Exec format'* | *'binary file'* | *'Syntax error'*) advice='请改用适合这台电脑的压缩包（x64 或 arm64）。' ;;
     126:* | 137:*) advice="系统不允许运行 \${app}/node。请把压缩包解压到主目录；仍不行，请管理员在“安全中心”里允许这个未签名的程序运行（统信 UOS 可能要先开启开发者模式）。" ;;

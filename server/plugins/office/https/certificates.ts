@@ -20,8 +20,7 @@ const BACKDATE_MS = 30 * DAY_MS
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
 
 const newKeys = (): Promise<CryptoKeyPair> => crypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify'])
-const pemOf = (key: CryptoKey): string =>
-  KeyObject.from(key).export({ type: 'pkcs8', format: 'pem' }).toString()
+const pemOf = (key: CryptoKey): string => KeyObject.from(key).export({ type: 'pkcs8', format: 'pem' })
 const serverAuth = (): x509.Extension =>
   new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth])
 

@@ -168,7 +168,7 @@ const NUMBERS = /\d+(?:\.\d+)?/gu
 export function wordsLike(text: string, value: string): string[] {
   const parts = value.split(NUMBERS)
   if (parts.length < 2 || parts.join('').trim() === '' || value.length > MAX_VALUE_LENGTH) return []
-  const shape = parts.map((part) => part.replaceAll(/[$()*+.?[\\\]^{|}]/gu, '\\$&')).join(NUMBERS.source)
+  const shape = parts.map((part) => RegExp.escape(part)).join(NUMBERS.source)
   const found: string[] = text.match(new RegExp(`(?<![\\d.])${shape}`, 'gu')) ?? []
   return found.includes(value) ? [] : found
 }

@@ -11,6 +11,12 @@ describe.runIf(process.platform === 'linux')('on Linux', () => {
     ['is refused', '#!/bin/sh\n', 0o644, /安全中心.*错误 126：.*Permission denied/u],
     ['is killed', '#!/bin/sh\nkill -9 $$\n', 0o755, /安全中心.*错误 137/u],
     ['is for another processor', '\u007FELF\0\0\0\0', 0o755, /x64 或 arm64/u],
+    [
+      'lacks a library',
+      '#!/bin/sh\necho libatomic.so.1: cannot open >&2; exit 127\n',
+      0o755,
+      /安装 libatomic1/u,
+    ],
     ['needs a newer system', '#!/bin/sh\necho no GLIBC_2.28 >&2; exit 1\n', 0o755, /太旧.*GLIBC_2\.28/u],
   ])('the launcher shows the error and its remedy if Node %s', async (_, node, mode, expected) => {
     const folder = tempFolder()

@@ -43,8 +43,8 @@ function expectedGoal(rows: Row[], goal: number) {
   }
 }
 
-test('[G2] roll-ups match a direct calculation over reports, corrections, withdrawals and duplicates', () => {
-  fc.assert(
+test('[G2] roll-ups match a direct calculation over reports, corrections, withdrawals and duplicates', async () => {
+  await fc.assert(
     fc.property(
       fc.array(Step, { maxLength: 40, size: 'max' }),
       fc.integer({ min: 5, max: 9 }),

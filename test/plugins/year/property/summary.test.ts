@@ -32,7 +32,7 @@ const numbers = (text: string): number[] => (text.match(/\d+/gu) ?? []).map(Numb
 const total = (values: readonly (number | undefined)[]): number =>
   values.reduce<number>((all, one) => all + (one ?? 0), 0)
 
-test('[G2] every figure in a draft comes from the plan, a report or the outline, or is computed from them', () => {
+test('[G2] every figure in a draft comes from the plan, a report or the outline, or is computed from them', async () => {
   const property = fc.property(
     fc.constantFrom(...PLANS),
     fc.array(Report, { maxLength: 14 }),
@@ -84,7 +84,7 @@ test('[G2] every figure in a draft comes from the plan, a report or the outline,
       expect(numbers(table.join()).filter((one) => !inTable.has(one))).toEqual([])
     },
   )
-  fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(100, 5_000) })
+  await fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(100, 5_000) })
 })
 
 const SCHEDULE =
@@ -116,7 +116,7 @@ const LISTED = {
   unreported: '?',
 }
 
-test('[G2] each sentence is a frame, a shown sentence or a ticked one, and each reported row appears once', () => {
+test('[G2] each sentence is a frame, a shown sentence or a ticked one, and each reported row appears once', async () => {
   const plans = [...PLANS, { source: SCHEDULE, baseline: baselineOf(SCHEDULE) }]
   const property = fc.property(
     fc.constantFrom(...plans),
@@ -179,5 +179,5 @@ test('[G2] each sentence is a frame, a shown sentence or a ticked one, and each 
       )
     },
   )
-  fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(100, 5_000) })
+  await fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(100, 5_000) })
 })
