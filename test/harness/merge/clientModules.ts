@@ -1,9 +1,10 @@
 /** Editor modules that touch browser globals as they load. Test files share a process, so the stubs are removed. */
+// Node's own `localStorage` is a getter, which gives nothing without a file.
 const stubs = Object.entries({
   localStorage: { getItem: () => null },
   addEventListener: () => undefined,
-}).filter(([name]) => !(name in globalThis))
-Object.assign(globalThis, Object.fromEntries(stubs))
+}).filter(([name]) => !Object.getOwnPropertyDescriptor(globalThis, name)?.value)
+for (const [name, value] of stubs) Object.defineProperty(globalThis, name, { value, configurable: true })
 export const { extensionsOf } = await import('../../../client/editor/extensions.ts')
 export const { restoreText } = await import('../../../client/editor/yjs/restoreText.ts')
 export const { setPeriod } = await import('../../../client/editor/commands/period.ts')

@@ -8,9 +8,13 @@ import type { Expected } from './expected.ts'
 import type { Version } from './member.ts'
 import { FIELDS } from './view.ts'
 
-// The client's messages look up the stored language as they load.
-const lacksStorage = !('localStorage' in globalThis)
-if (lacksStorage) Object.assign(globalThis, { localStorage: { getItem: () => 'zh-Hans' } })
+// The client's messages look up the stored language as they load. Node's own `localStorage` gives nothing without a file.
+const lacksStorage = !Object.getOwnPropertyDescriptor(globalThis, 'localStorage')?.value
+if (lacksStorage)
+  Object.defineProperty(globalThis, 'localStorage', {
+    value: { getItem: () => 'zh-Hans' },
+    configurable: true,
+  })
 const { describeConflict } = await import('../../../client/features/conflicts/describeConflict.ts')
 if (lacksStorage) Reflect.deleteProperty(globalThis, 'localStorage')
 
