@@ -27,7 +27,10 @@ export function lacks({ name, version }: OldBrowser, feature: Identifier | undef
 const missingIn = (browser: OldBrowser): [string, string][] =>
   Object.entries({ ...mdn.api, ...mdn.javascript['builtins'] } as Record<string, Identifier>).flatMap(
     ([owner, feature]) => {
-      const members = Object.keys(feature).filter((member) => lacks(browser, feature[member]))
+      // A new base interface may have taken over old members, as NodeRange has those of Range.
+      const members = lacks(browser, feature)
+        ? []
+        : Object.keys(feature).filter((member) => lacks(browser, feature[member]))
       const missing = members.map((member): [string, string] => [owner, member.replace(/_static$/, '')])
       // MDN dates Iterator by its prototype; the global came with the constructor.
       if (lacks(browser, owner === 'Iterator' ? feature['Iterator'] : feature))
