@@ -4,6 +4,7 @@ import { defineConfig, type Plugin } from 'vite'
 import { chunkGroups } from './server/build/chunks.ts'
 import { compileHints } from './server/build/compileHints.ts'
 import { dropDescriptions } from './server/build/dropDescriptions.ts'
+import { dropMarkdown } from './server/build/dropMarkdown.ts'
 import { fetchFirst } from './server/build/fetchFirst.ts'
 import { guide } from './server/build/guide.ts'
 import { loader } from './server/build/loader.ts'
@@ -35,6 +36,7 @@ export default defineConfig({
     react(),
     ownZod,
     dropDescriptions(),
+    dropMarkdown(),
     trimPackages(),
     fetchFirst(),
     compileHints(),
@@ -69,6 +71,8 @@ export default defineConfig({
     chunkSizeWarningLimit: 1000,
     rolldownOptions: {
       checks: { pluginTimings: false },
+      // TipTap's packages create extensions that Gongni does not use, such as task lists.
+      treeshake: { manualPureFunctions: ['Extension.create', 'Mark.create', 'Node.create'] },
       output: { codeSplitting: { groups: chunkGroups() } },
     },
   },
