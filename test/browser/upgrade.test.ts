@@ -131,7 +131,9 @@ test('[soak][W13] a page that the upgraded relay will not sync with shows one no
   ])
   expect(await page.locator('body').innerHTML()).not.toContain('可以继续写')
   expect(await laptop.readOnlyText.innerText()).toContain('安全生产全年')
-  expect(await textFor(chair, plan)).not.toContain('安全生产全年')
+  const newer = await openRaw(chair, plan, { subprotocol: `${SUBPROTOCOL_PREFIX}${SCHEMA_VERSION + 1}` })
+  expect(newer.text()).toContain('实现安全生产零事故')
+  newer.close()
 
   // The server might read the text differently, so the page asks for a reload and sends no fingerprint.
   const { adoption } = laptop

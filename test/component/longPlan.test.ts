@@ -167,7 +167,7 @@ test('[soak][T14] a click between two blocks puts the cursor next to it', async 
   await clickLineEnd(plan, line(1))
   await plan.page.mouse.click(heading.x + 100, heading.y - 5)
   await plan.type('始')
-  await expect.poll(() => plan.editor.block(`始${line(3)}`).count()).toBe(1)
+  await expect.poll(() => plan.editor.block('慰问职工2次始').count()).toBe(1)
 })
 
 test('[soak][T14] Ctrl+End scrolls to the end where single blocks are laid out lazily', async () => {

@@ -43,6 +43,7 @@ test('[H5] revoking a link removes those whom the chair ticks, and the others st
 
 test('[soak] the share dialog fits a phone in English', async () => {
   await backend().user('delegate')
+  await asChair('POST', '/invites', { role: 'member', days: 7, plan: null })
   const { share } = await mount(PLAN, { ...NARROW, language: 'en' })
   await share.open()
   await share.entries.first().waitFor()
