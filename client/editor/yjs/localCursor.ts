@@ -87,9 +87,10 @@ export const LocalCursor = Extension.create<{ doc: Y.Doc | null }>({
               dom.ownerDocument.addEventListener('mouseup', () => (isPressed = false), { once: true })
             },
             // On focus the browser picks a cursor position, and ProseMirror restores the selection too late for a fast
-            // key. A click sets its own position afterwards.
+            // key. A click sets its own position afterwards, and would drag restored words instead of selecting.
+            // One on a selected image sets none, so a selection that the editor draws itself is always restored.
             focus: (asked) => {
-              if (!isPressed) asked.focus()
+              if (!isPressed || !asked.state.selection.visible) asked.focus()
               hear()
             },
             keydown: (asked, event) => {
