@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { violations } from '../harness/axe.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { startTestServer } from '../harness/testServer.ts'
@@ -9,6 +9,7 @@ const ICP = '京ICP备12345678号-1 <b>'
 
 test('a filed server shows visitors its ICP number, and offers its chair a copy of the data', async () => {
   const { server, chair } = await startTestServer({ GONGNI_ICP: ICP, GONGNI_BACKUP_KEEP: '1' })
+  onTestFinished(() => server.remove())
   const { token } = await chair.invite('member', await chair.createPlan('一、工作目标'))
   const visitor = (await newDevice(null)).page
   for (const path of ['/start', '/login#unknown', `/join#${token}`, '/']) {

@@ -1,15 +1,17 @@
 /** Runs before each file that opens pages: an uncaught page error fails its test, and a failed test leaves its files. */
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect } from 'vitest'
+import { afterAll, afterEach, beforeEach, expect } from 'vitest'
 import { diagnostics, resetDiagnostics, saveDiagnostics, summarize } from './diagnostics.ts'
 import { source } from './programs.ts'
+import { failOnRunningServers } from './runningServers.ts'
 
 const FAILURES = process.env['GONGNI_TEST_FAILURES'] ?? source('test-failures')
 
 const asFileName = (text: string): string => text.replace(/[^\p{L}\p{N}]+/gu, '-').slice(0, 60)
 
 beforeEach(resetDiagnostics)
+afterAll(failOnRunningServers)
 
 // Pages are still open here, because `onTestFinished` runs later.
 afterEach(async ({ task }) => {

@@ -15,6 +15,7 @@ import { freePort } from './daemon.ts'
 import { diagnostics } from './diagnostics.ts'
 import { testId } from './ids.ts'
 import { program } from './programs.ts'
+import { trackServer } from './runningServers.ts'
 
 // Benchmarks run outside vitest, and their child processes must not reach a developer's databases either.
 Object.assign(process.env, { DATABASE_URL: '', REDIS_URL: '' })
@@ -67,6 +68,7 @@ export class Server {
         process.stderr.write(bytes)
     })
     this.child = child
+    trackServer(child)
     diagnostics.serverLogs.set(this.data, () => this.log)
     const lines = createInterface({ input: child.stdout })
     await new Promise<void>((resolve, reject) => {
