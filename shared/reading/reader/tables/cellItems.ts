@@ -10,6 +10,7 @@ import { leadingWhen } from '../phrases/when.ts'
 import { moneyIn } from '../values/proseSums.ts'
 import { isAllYear } from '../values/time.ts'
 import type { CellContext } from './cells.ts'
+import { ownersStand } from './rowOwners.ts'
 import { itemOf, type ItemReading, trimTask, withDay } from '../items/items.ts'
 import { markerLength } from '../items/proseTask.ts'
 import { splitAtSpaces, splitTasks, taskNumber } from '../items/schedule.ts'
@@ -70,18 +71,25 @@ function timeWords(item: ItemReading, { words, months, recurrence }: CellContext
 }
 
 /** Reads words as one item, with what their row says. Only one task of a cell `takesBudget` from the row. */
-export function itemInRow(text: string, row: CellContext, takesBudget = false): ItemReading {
+export function itemInRow(
+  text: string,
+  row: CellContext,
+  takesBudget = false,
+  isOneOfSeveral = false,
+): ItemReading {
   const item = itemOf(text, { months: row.months, part: row.part })
   const budget = takesBudget && !EMPTY_CELL.test(row.amount ?? '') ? row.amount : null
   const paid = budget ? budgetOfRow(text, budget, row.unit) : {}
   const words = { ...timeWords(item, row), ...item.words, ...paid.words }
+  const takesRowOwner =
+    item.owner === null ? row.owner !== null : !ownersStand(text, item.owners, row, isOneOfSeveral)
   return {
     ...withDay(item, row.day),
     recurrence: item.words?.frequency ? null : (item.recurrence ?? row.recurrence),
     pending: item.pending || row.pending,
     ...paid,
     ...(Object.keys(words).length > 0 && { words }),
-    ...(row.owner === null || item.owner !== null ? {} : ownersInCell(row.owner)),
+    ...(takesRowOwner && ownersInCell(row.owner ?? '')),
   }
 }
 
@@ -123,7 +131,7 @@ export function itemsInCell(cellText: string, context: CellContext): ItemReading
       moneyIn(text).length === 0,
   )
   return tasks.map(({ text, row: own, start }, at) => ({
-    ...itemInRow(text, own, tasks.length === 1 || (at === 0 && mayBeOne)),
+    ...itemInRow(text, own, tasks.length === 1 || (at === 0 && mayBeOne), tasks.length > 1),
     start,
     end: start + text.length,
   }))
@@ -134,11 +142,17 @@ const isTarget = (text: string, { start, end, comparator, unit }: GoalReading): 
   comparator !== '=' || unit === '%' || /[\d０-９十百千万]/u.test(text.slice(start, end))
 
 /** The goals in a goal column, due when their row is, and the targets that a task states. */
-export function goalsInCell(text: string, { holds, months, part, owner, words }: CellContext): GoalReading[] {
-  if (holds === 'tasks') return goalsIn(text).filter((goal) => isTarget(text, goal))
-  if (holds !== 'goals') return []
+export function goalsInCell(text: string, row: CellContext): GoalReading[] {
+  const { holds, months, part, owner, words } = row
+  if (holds === 'details') return []
+  const goals = goalsIn(text, holds === 'goals').map((goal, _, all) =>
+    ownersStand(text, goal.owners, row, all.length > 1)
+      ? goal
+      : { ...goal, owners: ownersInCell(owner ?? '').owners },
+  )
+  if (holds === 'tasks') return goals.filter((goal) => isTarget(text, goal))
   const month = months.at(-1)
-  return goalsIn(text, true).map((goal) => ({
+  return goals.map((goal) => ({
     ...goal,
     deadline: goal.deadline ?? (month === undefined ? null : { month, part }),
     ...(goal.deadline === null && month !== undefined && words !== '' && { words: { due: words } }),

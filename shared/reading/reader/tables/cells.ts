@@ -22,32 +22,34 @@ import {
   tablesIn,
   MONEY_UNIT,
 } from './tableLayout.ts'
+import { mayNameOwner, type RowNames } from './rowOwners.ts'
 import { NO_TIME, scheduleRows, type RowTime } from './tableRows.ts'
 import { columnRoleOf } from '../phrases/columnNames.ts'
 
 /** What its row and column say about a cell of a schedule. */
-export type CellContext = RowTime & {
-  /** The text of the row's owner and amount cells. */
-  owner: string | null
-  amount: string | null
-  /** Where the row has its time, owner and amount, even if empty or shared. Null unless one cell has it. */
-  timeCell: BlockId | null
-  ownerCell: BlockId | null
-  amountCell: BlockId | null
-  /** The unit of a bare number in `amount`. */
-  unit: string
-  /** Another cell of the row says 待定 or 待批. */
-  pending: boolean
-  /** The row is a week of a calendar, so 3.8 before a task is its day. */
-  isWeek: boolean
-  /** The other cells of a row are its `details`. */
-  holds: 'tasks' | 'goals' | 'details'
-}
+export type CellContext = RowTime &
+  RowNames & {
+    /** The text of the row's amount cell. */
+    amount: string | null
+    /** Where the row has its time, owner and amount, even if empty or shared. Null unless one cell has it. */
+    timeCell: BlockId | null
+    ownerCell: BlockId | null
+    amountCell: BlockId | null
+    /** The unit of a bare number in `amount`. */
+    unit: string
+    /** Another cell of the row says 待定 or 待批. */
+    pending: boolean
+    /** The row is a week of a calendar, so 3.8 before a task is its day. */
+    isWeek: boolean
+    /** The other cells of a row are its `details`. */
+    holds: 'tasks' | 'goals' | 'details'
+  }
 type Contexts = Map<Block, CellContext>
 
 export const NO_TASK: CellContext = {
   ...NO_TIME,
   owner: null,
+  possibleOwner: null,
   amount: null,
   timeCell: null,
   ownerCell: null,
@@ -191,6 +193,10 @@ export function rowContexts(layout: TableLayout, tableUnit = '元'): Contexts {
   const contexts: Contexts = new Map()
   const { grid, header, columns } = layout
   const units = columns.map((_, from) => unitOf(grid, header, columns.indexOf('amount', from)))
+  const isPossibleOwner = ({ text, cell }: Block): boolean =>
+    cell !== undefined &&
+    !columns.includes('owner') &&
+    mayNameOwner(text, grid[header]?.get(cell.column)?.text ?? '')
   for (const { index, cells, cellsFor, time, from } of scheduleRows(layout)) {
     const times = cellsFor('month')
     // A cell merged across the time column is a subheading.
@@ -207,6 +213,7 @@ export function rowContexts(layout: TableLayout, tableUnit = '元'): Contexts {
       day,
       words,
       owner: ownerIn(owner),
+      possibleOwner: ownerIn(cellsFor('other').find(isPossibleOwner)),
       timeCell: (dates.length === 1 && dates[0]?.id) || null,
       ownerCell: owner?.id ?? null,
       amountCell: amount?.id ?? null,

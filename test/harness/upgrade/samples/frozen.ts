@@ -21,7 +21,8 @@ export async function samples(): Promise<FormSearch[]> {
     for (const row of releasedRows<Frozen & { plan: PlanId }>(release, 'SELECT * FROM frozen_texts'))
       searches.push(searchFor((await store.texts.load(row.plan)).doc, row))
   }
-  for (const text of Object.values<Frozen & { update: string }>(releasedJson('2ca0a5b', 'frozen.json')))
-    searches.push(searchFor(docOfUpdate(text.update), text))
+  for (const release of ['2ca0a5b', 'c2f5698'] as const)
+    for (const text of Object.values<Frozen & { update: string }>(releasedJson(release, 'frozen.json')))
+      searches.push(searchFor(docOfUpdate(text.update), text))
   return searches
 }
