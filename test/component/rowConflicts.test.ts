@@ -99,6 +99,16 @@ test('two values of one field are one card, which names the row, the field and b
     )
 })
 
+test('a card about what a line is says so, and what each member made of it', async () => {
+  const { cards } = await editApart(
+    (table) => table.row('写春联').setKind('目标'),
+    (table) => table.row('写春联').setKind('普通文字'),
+  )
+  const card = cards.card('写春联')
+  await expect.poll(() => card.headings.allInnerTexts()).toEqual(['写春联，类别'])
+  expect(await card.root.innerText()).toMatch(/类别：目标.*不在任务表中/su)
+})
+
 test('a card shows the present figure once another choice has changed it, and Keep keeps that', async () => {
   const chair = await mount(docOfFile(PLAN))
   const others = [await chair.openAs('member'), await chair.openAs('member', PHONE)]

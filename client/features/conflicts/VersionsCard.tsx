@@ -22,7 +22,7 @@ import { CopyButton } from '../../ui/CopyButton.tsx'
 import { onScreen } from '../fieldChanges/fieldChanges.ts'
 import { fieldChangeWords } from '../fieldChanges/messages.ts'
 import { movedWords } from './conflictPlace.ts'
-import { contestedRow } from './contestedRow.ts'
+import { contestedRow, isAboutKind } from './contestedRow.ts'
 import { describeConflict, describePresent } from './describeConflict.ts'
 import { rowDifferences } from './rowDifferences.ts'
 import { unshownValues } from './unshownValues.ts'
@@ -84,8 +84,9 @@ export function VersionsCard({
   const shown = present
     ? describePresent(conflict, present, language)
     : describeConflict(conflict, language, sum)
-  const { subject, isField, before, after, ...versions } = shown
+  const { isField, before, after, ...versions } = shown
   const differences = useMemo(() => rowDifferences(passage.doc, conflict), [passage, conflict])
+  const subject = !isField && isAboutKind(differences, conflict) ? words.kind : shown.subject
   const rowKey = onGoToRow && differences.find(({ theirs }) => theirs)?.theirs?.key
   const { entry, fields } = useMemo(
     () => fieldChangesOfPatch(doc, conflict.patch, onScreen()),

@@ -27,3 +27,10 @@ export function contestedRow(differences: readonly RowDifference[], conflict: Co
   if (other !== undefined) return { name: '', fields: [] }
   return { name: row.name, fields: lone.length > 0 ? editedFields(row, conflict) : ['amount'] }
 }
+
+/** Whether both versions have the same words, and make different things of them: a goal, a task or plain text. */
+export const isAboutKind = (
+  differences: readonly RowDifference[],
+  { kind, ours, theirs }: Conflict,
+): boolean =>
+  kind === 'text' && ours === theirs && differences.some((row) => row.ours?.kind !== row.theirs?.kind)
