@@ -16,6 +16,8 @@ export type Overspending = {
   quote: string
   stated: Amount
   excess: Amount
+  /** It is undecided whether the costs include the entries, so `excess` is the smaller of two. */
+  isAtLeast: boolean
 }
 
 export type Places = {
@@ -62,10 +64,11 @@ export function placesToCheck(
   const isAsked = ({ kind, block }: Finding): boolean =>
     kind === 'doubt' ? !text.front?.summary : kind.startsWith('goal-no-') && offered.has(block)
   const [excess, sum] = [excessOf(table), text.plan.budget?.stated]
+  const isAtLeast = table.combination === 'undecided'
   return {
     overspending:
       sum && excess && excess.value > 0
-        ? { kind: 'overspent', block: sum.block, quote: sum.quote, stated: sum.amount, excess }
+        ? { kind: 'overspent', block: sum.block, quote: sum.quote, stated: sum.amount, excess, isAtLeast }
         : null,
     questions,
     findings: withOneYearPerMask(findings).filter((finding) => !isAsked(finding) && !isMonthKept(finding)),

@@ -33,7 +33,7 @@ export function checkReport(
   const entries = [
     ...(overspending ? [overspending] : []).map((one) => ({
       ...one,
-      message: overspent(showAmount(one.excess, lang), showAmount(one.stated, lang)),
+      message: overspent(showAmount(one.excess, lang), showAmount(one.stated, lang), one.isAtLeast),
     })),
     ...questions.map((one) => ({ ...one, kind: `question-${one.kind}`, message: asks[one.kind] })),
     ...findings.map((one) => ({ ...one, message: FINDING_TITLES[lang][one.kind](1) })),

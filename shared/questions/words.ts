@@ -3,7 +3,7 @@ import type { Question } from './question.ts'
 
 type Words = {
   asks: Record<Question['kind'], string>
-  overspent: (excess: string, stated: string) => string
+  overspent: (excess: string, stated: string, isAtLeast: boolean) => string
 }
 
 /** The sentences that the screen and programs get for each question. */
@@ -16,7 +16,8 @@ export const QUESTION_WORDS: Record<Plan['lang'], Words> = {
       work: '这一段改动较大。这一项要列入任务表吗？',
       doubt: '有几种读法，以哪个为准？',
     },
-    overspent: (excess, stated) => `已安排的经费比总预算${stated}多出${excess}`,
+    overspent: (excess, stated, isAtLeast) =>
+      `已安排的经费比总预算${stated}${isAtLeast ? '至少' : ''}多出${excess}`,
   },
   'zh-Hant': {
     asks: {
@@ -26,7 +27,8 @@ export const QUESTION_WORDS: Record<Plan['lang'], Words> = {
       work: '這一段改動較大。這一項要列入任務表嗎？',
       doubt: '有幾種讀法，以哪個為準？',
     },
-    overspent: (excess, stated) => `已安排的經費比總預算${stated}多出${excess}`,
+    overspent: (excess, stated, isAtLeast) =>
+      `已安排的經費比總預算${stated}${isAtLeast ? '至少' : ''}多出${excess}`,
   },
   en: {
     asks: {
@@ -36,6 +38,7 @@ export const QUESTION_WORDS: Record<Plan['lang'], Words> = {
       work: 'Its line has changed a lot. Is this work?',
       doubt: 'It can be read in several ways. Which holds?',
     },
-    overspent: (excess, stated) => `The plan is ${excess} over its budget of ${stated}`,
+    overspent: (excess, stated, isAtLeast) =>
+      `The plan is ${isAtLeast ? 'at least ' : ''}${excess} over its budget of ${stated}`,
   },
 }

@@ -189,7 +189,7 @@ test('the total budget is typed and cleared in the head, and overspending leads 
   await expect.poll(() => table.total.textContent()).toContain('超出3,610元')
   await adoption.openRecordForm()
   const first = adoption.form.root.locator('.last-look-row').first()
-  await expect.poll(() => first.textContent()).toContain('超出3610元')
+  await expect.poll(() => first.textContent()).toContain('多出3,610元')
   expect(await first.getAttribute('data-tone')).toBe('warn')
   await first.getByRole('button').click()
   await table.row('春游').root.waitFor()

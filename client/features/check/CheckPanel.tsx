@@ -79,7 +79,7 @@ export function CheckPanel(props: CheckPanelProps) {
           className="check-place note tone-bad strong"
           onClick={() => onGoToTable({ kind: 'total' })}
         >
-          {overspent(sumText(overspending.excess), sumText(overspending.stated))}
+          {overspent(sumText(overspending.excess), sumText(overspending.stated), overspending.isAtLeast)}
         </button>
       )}
       {conflicts.length > 0 && (

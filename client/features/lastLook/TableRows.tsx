@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import type { TextReview } from '#shared/documents/lastLook/lastLook.ts'
 import type { Question } from '#shared/questions/question.ts'
-import { showAmount } from '#shared/reading/render/notes.ts'
-import { useLanguage } from '../../i18n/language.ts'
+import { QUESTION_WORDS } from '#shared/questions/words.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { type TableTarget, tableTarget } from '../check/tableTarget.ts'
+import { sumText } from '../fieldEditor/readingText.ts'
 import { lastLookWords } from './messages.ts'
 import { lastLookExcerpt, LastLookRow } from './LastLookRow.tsx'
 
@@ -53,19 +53,13 @@ export function MoneyRows({
   questions,
   onTable,
 }: Leads & Pick<TextReview, 'overspending' | 'questions'>): ReactNode {
-  const words = useMessages(lastLookWords)
-  const language = useLanguage()
-  const mayGrow = questions.some(({ kind }) => kind === 'sum' || kind === 'combination')
+  const { overspent } = useMessages(QUESTION_WORDS)
   return (
     <>
       {overspending && (
         <TableRow
           target={{ kind: 'total' }}
-          text={words.overspent(
-            showAmount(overspending.excess, language),
-            showAmount(overspending.stated, language),
-            mayGrow,
-          )}
+          text={overspent(sumText(overspending.excess), sumText(overspending.stated), overspending.isAtLeast)}
           onTable={onTable}
         />
       )}

@@ -7,8 +7,6 @@ export const lastLookWords = messages({
     tones: { bad: '须先处理', warn: '请留意', good: '没有问题' },
     unanswered: (count: number) => `还有 ${count} 条意见没有答复，答复后才能定稿`,
     answer: '去答复',
-    overspent: (by: string, stated: string, isAtLeast: boolean) =>
-      `安排的经费比总预算（${stated}）${isAtLeast ? '至少' : ''}超出${by}`,
     questions: {
       sum: (count: number, _example: string) => `还有 ${count} 笔金额没有确定，合计可能不全`,
       'wrong-total': (count: number, example: string) => `有 ${count} 处合计和各项相加不一致：“${example}”`,
@@ -97,8 +95,6 @@ export const lastLookWords = messages({
     tones: { bad: 'Must be settled', warn: 'Please check', good: 'Fine' },
     unanswered: (count) => `${plural(count, 'comment')} must be answered first`,
     answer: 'Answer',
-    overspent: (by, stated, isAtLeast) =>
-      `The plan is ${isAtLeast ? 'at least ' : ''}${by} over its budget of ${stated}`,
     questions: {
       sum: (count) => `${plural(count, 'sum')} still undecided, so the total may be incomplete`,
       'wrong-total': (count, example) => `${plural(count, 'total')} not matching the parts: “${example}”`,

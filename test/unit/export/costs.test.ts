@@ -7,6 +7,7 @@ import { reviewText } from '#shared/documents/lastLook/lastLook.ts'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
 import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { sumDecision } from '#shared/plan/decisions/parts.ts'
+import { checkDoc } from '#shared/questions/report.ts'
 import { writeDecisions } from '#shared/text/decisions.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { readPlanJson } from '#shared/reading/inputs/planJson.ts'
@@ -228,10 +229,18 @@ test('a JSON export brings the decisions back', async () => {
 
 const review = (doc: Y.Doc) => reviewText(doc, '2027-01-09')
 
+test.each([
+  ['undecided', '已安排的经费比总预算10000元至少多出5000元'],
+  ['included', '已安排的经费比总预算10000元多出5000元'],
+] as const)('[R14] Check says "at least" where the table does: %s', (combination, message) => {
+  const report = checkDoc(costedDoc(combination, '全年总预算1万元。'), { members: [], isFrozen: false })
+  expect(report.find(({ kind }) => kind === 'overspent')?.message).toBe(message)
+})
+
 test('[R14] the last look has the overspending, and what is undecided', () => {
   expect(review(costedDoc('added', STATED))).toMatchObject({ overspending: null, questions: [] })
   expect(review(costedDoc('undecided', '全年总预算1万元。', INCOME))).toMatchObject({
-    overspending: { excess: { value: 5000 }, stated: { value: 10_000 } },
+    overspending: { excess: { value: 5000 }, stated: { value: 10_000 }, isAtLeast: true },
     questions: [{ kind: 'sum' }, { kind: 'combination' }],
   })
 })
