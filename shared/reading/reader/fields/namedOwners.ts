@@ -3,7 +3,7 @@ import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import { memoizeRecent } from '#shared/plan/lib/memoize.ts'
 import { givenName, type OwnerAnswer } from '#shared/plan/decisions/owners.ts'
 import { isInWord } from '../phrases/knownNames.ts'
-import { areGuessedOwners } from './guesses.ts'
+import { areGuessedOwners } from '../phrases/people.ts'
 import { type PlacedEntry, type PlacedReadings, type Readings, withEntries } from './placed.ts'
 import { kindOf, quoteSpan, type Reading, sentenceAround, separatorFor } from './spans.ts'
 

@@ -180,6 +180,16 @@ function namesInBrackets(text: string): string[] {
   return mayBePlaces && role === undefined && brackets.startsWith('(') ? [] : names
 }
 
+/** "Quiz (Leeds)": only their brackets make these names the owners. */
+export function areGuessedOwners(text: string, owners: readonly string[]): boolean {
+  const [first, last] = [owners[0], owners.at(-1)]
+  if (first === undefined || last === undefined || /\p{Script=Han}/u.test(first)) return false
+  return (
+    ['(', '['].some((bracket) => text.includes(bracket + first)) &&
+    [')', ']', ',', ';'].some((end) => text.includes(last + end))
+  )
+}
+
 /** `owner` is the first leading name as written; `owners` lists every person or body named. */
 export function peopleIn(text: string): People {
   const stated = peopleAt(text, peopleSpans(text), namesIn)

@@ -1,8 +1,7 @@
 /** Decides between the owners that a table's row names and those in the brackets of its task. */
 import { givenName } from '#shared/plan/decisions/owners.ts'
-import { areGuessedOwners } from '../fields/guesses.ts'
 import { isDetailColumn } from '../phrases/columnNames.ts'
-import { NOT_A_PERSON, ownersInCell } from '../phrases/people.ts'
+import { areGuessedOwners, NOT_A_PERSON, ownersInCell } from '../phrases/people.ts'
 
 /** The text of the row's owner cell, and in a table without one, that of a cell which may name its owners. */
 export type RowNames = { owner: string | null; possibleOwner: string | null }
