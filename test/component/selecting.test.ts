@@ -40,3 +40,17 @@ test('[T8] a drag that brings the focus back selects words, also among those tha
   expect(await editor.selectedText()).toBe('职工食堂')
   expect(await editor.lines()).toEqual(LINES)
 })
+
+test('[T8] a moved line keeps the cursor if its key comes between a redraw and selectionchange', async () => {
+  const { editor } = await mount('2027年计划\n一、月度安排\n六月份：\n- 开放参观日\n- 安装雨水桶\n- 检查工具')
+  await editor.clickEnd('雨水桶')
+  await editor.cursorSettled()
+  await editor.block('雨水桶').evaluate((line) => {
+    // The same place in other terms, as a comment's redrawn highlight leaves it.
+    getSelection()?.collapse(line, line.childNodes.length)
+    const key = { key: 'ArrowUp', keyCode: 38, altKey: true, bubbles: true, cancelable: true }
+    line.dispatchEvent(new KeyboardEvent('keydown', key))
+  })
+  expect(await editor.orderOf(['参观日', '雨水桶'])).toEqual(['雨水桶', '参观日'])
+  expect(await editor.textAtCursor()).toContain('雨水桶')
+})

@@ -130,7 +130,8 @@ export const LocalCursor = Extension.create<{ doc: Y.Doc | null }>({
         appendTransaction: (transactions, before, after) => {
           if (transactions.some((one) => one.docChanged && isChangeOrigin(one))) return putBack(after)
           if (transactions.some((one) => one.docChanged || one.selectionSet)) return null
-          const selection = unheard(before)
+          // After another plugin has appended to an edit, `before` has that edit, and the DOM does not yet.
+          const selection = before === view?.state ? unheard(before) : null
           return selection === null ? null : after.tr.setSelection(selection)
         },
       }),
