@@ -35,7 +35,7 @@ test.skipIf(!hasBrowser('Firefox'))(
     await chair.click('导入')
     await (await chair.page.waitForSelector('input[type=file]'))?.uploadFile(file)
     await chair.shows(DIALOG, '识别到')
-    await chair.shows(DIALOG, '导入方式')
+    await chair.shows(DIALOG, '原样导入')
     await chair.click('原样导入', DIALOG)
     await chair.click('导入', DIALOG)
     await chair.shows(EDITOR, LINE)
