@@ -55,7 +55,7 @@ const repeated = (seen: Seen | undefined, part: LinePart, decisions: Decisions):
     : []
 
 function ofSums(block: string, parts: readonly SumPart[], decisions: Decisions): Decision[] {
-  const { seenAs, unsure } = followParts(seenIn(block, 'sums', decisions), parts)
+  const { seenAs, unsure } = followParts(seenIn(block, 'sums', decisions), parts, decisions)
   return parts.flatMap((part) => {
     const seen = seenAs.get(part)
     const lapse = seen && lapseOf(seen, part)
@@ -68,7 +68,7 @@ function ofSums(block: string, parts: readonly SumPart[], decisions: Decisions):
 
 function ofRows(block: string, parts: readonly RowPart[], decisions: Decisions): Decision[] {
   if (lineKind(block, decisions) === 'plain') return parts.map(({ entry }) => rowDecision(entry, 'dropped'))
-  const { seenAs, unsure } = followParts(seenIn(block, 'rows', decisions), parts)
+  const { seenAs, unsure } = followParts(seenIn(block, 'rows', decisions), parts, decisions)
   return parts.flatMap((part) =>
     unsure.includes(part) && !decisionOf(part, decisions)
       ? question(part, 'reworded')

@@ -1,6 +1,6 @@
 /** The sums and rows of a line, and which of them a stored decision is about (RULES R19). */
 import type { DecisionReason, SeenPart } from '#shared/plan/decisions/decision.ts'
-import { decisionOn, type Decisions } from '#shared/plan/decisions/decisions.ts'
+import { decisionOn, type Decisions, isSameDecision } from '#shared/plan/decisions/decisions.ts'
 import { isLasting, type Seen } from '#shared/plan/decisions/lines.ts'
 import { type PartRef, partRefOf, refOfSum, withoutYears } from '#shared/plan/decisions/parts.ts'
 import { tailsIn } from '#shared/plan/fields/fields.ts'
@@ -86,10 +86,23 @@ export type FollowedParts<T> = {
   unsure: T[]
 }
 
+/** Of rows with one title and new values, such as a cell's task and its goal, the one with the seen words or decision. */
+function rowAmong(
+  alike: readonly LinePart[],
+  { part, decision }: Seen,
+  decisions: Decisions,
+): LinePart | undefined {
+  const rows = alike.length > 1 ? alike.filter((one) => 'entry' in one) : []
+  const hasDecision = (one: LinePart): boolean =>
+    decision !== undefined && isSameDecision({ ...decision, part: one.part }, decisionOf(one, decisions))
+  return rows.find((one) => one.part === part) ?? rows.find(hasDecision)
+}
+
 /** The only sum or row of a line is always the one that was seen. Among several, its title or its values must show it. */
 export function followParts<T extends LinePart>(
   seen: readonly Seen[],
   parts: readonly T[],
+  decisions: Decisions,
 ): FollowedParts<T> {
   const names = new Map(parts.map(({ title, name }) => [title, name]))
   const known = new Set(seen.map(idOf))
@@ -98,10 +111,14 @@ export function followParts<T extends LinePart>(
     const alike = changed.filter((part) => stem !== undefined && part.stem === stem)
     return names.get(title) ?? (alike.length === 1 ? alike[0]?.name : undefined) ?? ''
   }
+  const [present, changedByTitle] = [new Set(parts.map(idOf)), Map.groupBy(changed, ({ title }) => title)]
+  const valuesOf = (one: Seen): string =>
+    ((present.has(idOf(one)) ? one : rowAmong(changedByTitle.get(one.title) ?? [], one, decisions)) ?? one)
+      .values
   // A merge may have joined two records of the line.
   const before = Array.from(Map.groupBy(seen, idOf).values()).flatMap((same) => {
     const one = same.find(isDecided) ?? same[0]
-    return one ? { one, cells: { title: nameOf(one), budget: one.values } } : []
+    return one ? { one, cells: { title: nameOf(one), budget: valuesOf(one) } } : []
   })
   const after = Array.from(Map.groupBy(parts, idOf).values(), (same) => ({
     same,

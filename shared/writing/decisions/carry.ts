@@ -89,7 +89,7 @@ function movesOf({ text, block }: Source, { before, after, targets, partsIn, tak
   const seenAs = new Map(
     (['sums', 'rows'] as const).flatMap((of) => {
       const alike = parts.filter((part) => 'sum' in part === (of === 'sums'))
-      return [...followParts(seenIn(block.id, of, decisions), alike).seenAs]
+      return [...followParts(seenIn(block.id, of, decisions), alike, decisions).seenAs]
     }),
   )
   return parts.flatMap((old) => {

@@ -63,13 +63,13 @@ function seenNow(part: LinePart, old: Seen | undefined, { decisions, decides }: 
 /** What is to be recorded of a line's sums, or of its rows. One whose decision is in question stays as it was. */
 function seenParts(before: Seen[], parts: LinePart[], isPlain: boolean, recording: Recording): Seen[] {
   const { decisions, moved } = recording
-  const { seenAs, lost } = followParts(before, parts)
+  const { seenAs, lost } = followParts(before, parts, decisions)
   const isSettled = (part: LinePart): boolean =>
     decisionOf(part, decisions) !== undefined ||
     moved?.(part) !== undefined ||
     ('entry' in part && isRightAsRead(part.entry, decisions))
   const isAsked = (part: LinePart): boolean =>
-    isPlain ? !seenAs.has(part) : reasonToAsk(part, decisions) === 'reworded'
+    isPlain ? !seenAs.has(part) : lost.length > 0 && reasonToAsk(part, decisions) === 'reworded'
   const open = parts.filter((part) => isAsked(part) && !isSettled(part))
   const now = parts
     .filter((part) => !open.includes(part))
