@@ -68,38 +68,51 @@ export function withItemBeside(blocks: readonly Block[], own: number, place: Pla
   return all
 }
 
-const withRowNumbers = (
-  blocks: readonly Block[],
+/** Gives the table's cells from the index `start` up to `end` their new rows. It changes `blocks`, which is a new list. */
+function renumberCells(
+  blocks: Block[],
   table: number | undefined,
   rowOf: (row: number) => number,
-): Block[] =>
-  blocks.map((block) => {
-    const { cell } = block
-    return cell === undefined || cell.table !== table || rowOf(cell.row) === cell.row
-      ? block
-      : { ...block, cell: { ...cell, row: rowOf(cell.row) } }
-  })
-
-/** The index of a row's first cell, or the index after the table. */
-function startOfRow(blocks: readonly Block[], table: number | undefined, row: number): number {
-  const at = blocks.findIndex(({ cell }) => cell && cell.table === table && cell.row >= row)
-  return at < 0 ? blocks.findLastIndex(({ cell }) => cell?.table === table) + 1 : at
+  start: number,
+  end = blocks.length,
+): Block[] {
+  for (let at = start; at < end; at++) {
+    const block = blocks[at]
+    const cell = block?.cell
+    if (block === undefined || cell === undefined || cell.table !== table) break
+    const row = rowOf(cell.row)
+    if (row !== cell.row) blocks[at] = { ...block, cell: { ...cell, row } }
+  }
+  return blocks
 }
 
-export const withRow = (
+/** The index of a row's first cell, or the index after the table. The search starts at the index of one of its cells. */
+function startOfRow(blocks: readonly Block[], near: number, row: number): number {
+  const table = blocks[near]?.cell?.table
+  const rowAt = (at: number): number => {
+    const cell = blocks[at]?.cell
+    return cell !== undefined && cell.table === table ? cell.row : NaN
+  }
+  let at = near
+  while (rowAt(at - 1) >= row) at--
+  while (rowAt(at) < row) at++
+  return at
+}
+
+/** `near` is the index of one of the table's cells. */
+export function withRow(
   blocks: readonly Block[],
-  table: number | undefined,
+  near: number,
   row: number,
   cells: readonly Block[],
-): Block[] =>
-  withRowNumbers(blocks, table, (one) => (one >= row ? one + 1 : one)).toSpliced(
-    startOfRow(blocks, table, row),
-    0,
-    ...cells,
-  )
+): Block[] {
+  const start = startOfRow(blocks, near, row)
+  const all = blocks.toSpliced(start, 0, ...cells)
+  return renumberCells(all, blocks[near]?.cell?.table, (one) => one + 1, start + cells.length)
+}
 
-export function withoutRow(blocks: readonly Block[], table: number | undefined, row: number): Block[] {
-  const [start = 0, next = 0, end = 0] = [0, 1, 2].map((later) => startOfRow(blocks, table, row + later))
+export function withoutRow(blocks: readonly Block[], near: number, row: number): Block[] {
+  const [start = 0, next = 0, end = 0] = [0, 1, 2].map((later) => startOfRow(blocks, near, row + later))
   const merged = blocks.slice(start, next).flatMap((block): Block[] => {
     if (block.cell?.rows === undefined) return []
     const { rows, ...cell } = block.cell
@@ -110,18 +123,15 @@ export function withoutRow(blocks: readonly Block[], table: number | undefined, 
   const cells = [...merged, ...blocks.slice(next, end)].sort(
     (a, b) => (a.cell?.column ?? 0) - (b.cell?.column ?? 0),
   )
-  return withRowNumbers(blocks.toSpliced(start, end - start, ...cells), table, (one) =>
-    one > row ? one - 1 : one,
-  )
+  const rest = blocks.toSpliced(start, end - start, ...cells)
+  return renumberCells(rest, blocks[near]?.cell?.table, (one) => one - 1, start)
 }
 
 export function withRowBeside(blocks: readonly Block[], own: number, place: Place, other: number): Block[] {
   const { table, row: from = 0 } = blocks[own]?.cell ?? {}
   const before = (blocks[other]?.cell?.row ?? 0) + (place === 'after' ? 1 : 0)
   const to = before > from ? before - 1 : before
-  const [start = 0, end = 0, at = 0] = [from, from + 1, before].map((row) => startOfRow(blocks, table, row))
-  return withRowNumbers(moved(blocks, start, end, at), table, (row) => {
-    if (row === from) return to
-    return row > from && row <= to ? row - 1 : row < from && row >= to ? row + 1 : row
-  })
+  const [start = 0, end = 0, at = 0] = [from, from + 1, before].map((row) => startOfRow(blocks, own, row))
+  const rowOf = (row: number): number => (row === from ? to : row + Math.sign(from - to))
+  return renumberCells(moved(blocks, start, end, at), table, rowOf, Math.min(start, at), Math.max(end, at))
 }

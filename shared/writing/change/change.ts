@@ -82,7 +82,6 @@ export function applyStep(
   const index = id === undefined ? -1 : indexOf(id)
   const block = blocks[index]
   if (block === undefined) throw new Error(`The text has no block ${id}`)
-  const table = block.cell?.table
   switch (step.type) {
     case 'edit': {
       const { from, to, text } = step
@@ -108,9 +107,9 @@ export function applyStep(
     case 'remove':
       return withoutBlock(blocks, index)
     case 'insertRow':
-      return withRow(blocks, table, step.row, step.cells)
+      return withRow(blocks, index, step.row, step.cells)
     case 'removeRow':
-      return withoutRow(blocks, table, step.row)
+      return withoutRow(blocks, index, step.row)
   }
 }
 

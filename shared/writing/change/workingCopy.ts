@@ -82,6 +82,7 @@ export class WorkingCopy {
   readonly formerOwners: string[] = []
   private readonly rows: [BlockId, CellContext][] = []
   private rowsByCell: Map<BlockId, CellContext> | undefined
+  private columns: Set<number | undefined> | undefined
   /** Where each block was last found. One operation looks for its block many times. */
   private readonly indexes = new Map<BlockId, number>()
   private lastRead: ReadText
@@ -130,6 +131,14 @@ export class WorkingCopy {
   noteRow(block: BlockId, row: CellContext): void {
     this.rows.push([block, row])
     this.rowsByCell?.set(block, row)
+    if (row.holds === 'tasks') this.taskColumns().add(this.block(block)?.cell?.column)
+  }
+
+  /** The columns in which any table has held a task. Looking here first spares asking about each cell. */
+  taskColumns(): Set<number | undefined> {
+    return (this.columns ??= new Set(
+      [...this.first.text.cells].flatMap(([{ cell }, { holds }]) => (holds === 'tasks' ? cell?.column : [])),
+    ))
   }
 
   /** What each cell's row says, by the caller's reading and `noteRow`. */

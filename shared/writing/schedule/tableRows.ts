@@ -21,9 +21,9 @@ export const taskCellsOf = ({ text }: ReadText, table: number | undefined): Task
 
 /** The same for the text as it is now, from the row `first` on, without reading it again. */
 export function taskCellsNow(copy: WorkingCopy, table: number | undefined, first = 0): TaskCell[] {
-  const [rowOf, tasks] = [copy.rowsNow(), [] as TaskCell[]]
+  const [rowOf, columns, tasks] = [copy.rowsNow(), copy.taskColumns(), [] as TaskCell[]]
   for (const block of cellBlocksOfTable(copy.blocks, table)) {
-    const row = block.cell.row < first ? undefined : rowOf(block.id)
+    const row = block.cell.row >= first && columns.has(block.cell.column) ? rowOf(block.id) : undefined
     if (row?.holds === 'tasks') tasks.push({ block, cell: block.cell, row })
   }
   return tasks
