@@ -343,8 +343,8 @@ export function makeReader(
     const sources = (): BlockSource[] => concat(Array.from(runs.values(), (run) => run.sources))
     // The readings of deleted blocks would otherwise stay for as long as the plan is open.
     if (readings.size > 2 * blocks.length) readings = byBlock(sources())
-    const sourceOf = (id: BlockId): BlockSource | null =>
-      sources().find(({ block }) => block.id === id) ?? null
+    let byId: Map<BlockId, BlockSource[]> | undefined
+    const sourceOf = (id: BlockId): BlockSource | null => (byId ??= byBlock(sources())).get(id)?.[0] ?? null
     const readAround: PlanReading['readAround'] = (edited) => {
       const index = blocks.findIndex(({ id }) => id === edited.id)
       const from = index - (index % RUN_LENGTH)

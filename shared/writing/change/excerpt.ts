@@ -5,7 +5,7 @@ import type { Conventions } from '#shared/reading/reader/values.ts'
 import { withoutStruck } from '#shared/reading/reader/text.ts'
 import type { Entry } from '../fields/entry.ts'
 import { hasBareFigure } from '../fields/row.ts'
-import { type CellBlock, cellBlocksOfTable, mergedAmong } from './tableCells.ts'
+import { type CellBlock, cellBlocksOfTable, cellsInRows, mergedAmong } from './tableCells.ts'
 
 type Cell = NonNullable<Block['cell']>
 
@@ -22,19 +22,16 @@ const covers = ({ row, rows = 1 }: Cell, other: number): boolean => row <= other
 
 const rowsOf = ({ row, rows = 1 }: Cell): number[] => Array.from({ length: rows }, (_, at) => row + at)
 
-/** The table that has only these rows, in ascending order. A merged cell covers those of its rows that are left. */
-function withRowsOnly(cells: readonly CellBlock[], kept: readonly number[]): Block[] {
-  const [isKept, blocks] = [new Set(kept), [] as CellBlock[]]
-  for (const block of cells) {
-    const { cell } = block
-    if (cell.rows === undefined && !isKept.has(cell.row)) continue
-    const row = kept.findIndex((one) => covers(cell, one))
-    if (row < 0) continue
-    const rows = kept.filter((one) => covers(cell, one)).length
-    const { rows: _all, ...rest } = cell
-    blocks.push({ ...block, cell: { ...rest, row, ...(rows > 1 && { rows }) } })
-  }
-  return blocks.sort((a, b) => a.cell.row - b.cell.row || a.cell.column - b.cell.column)
+/** The table that has only the rows `kept`, which ascend. A merged cell covers those of its rows that are left. */
+function withRowsOnly(cells: readonly CellBlock[], merged: readonly CellBlock[], kept: number[]): Block[] {
+  return [...new Set([...merged, ...kept.flatMap((row) => cellsInRows(cells, row))])]
+    .flatMap((block) => {
+      const { rows: _all, ...cell } = block.cell
+      const left = kept.filter((row) => covers(block.cell, row))
+      const [row, rows] = [kept.indexOf(left[0] ?? -1), left.length]
+      return row < 0 ? [] : { ...block, cell: { ...cell, row, ...(rows > 1 && { rows }) } }
+    })
+    .sort((a, b) => a.cell.row - b.cell.row || a.cell.column - b.cell.column)
 }
 
 /**
@@ -52,30 +49,26 @@ export function excerptAround(
   const cells = cellBlocksOfTable(all, own?.table)
   if (own === undefined || (cells.at(-1)?.cell.row ?? 0) < MIN_ROWS) return null
   const start = all.findIndex((one) => one === cells[0])
+  const upToOwn = cellsInRows(cells, 0, Math.max(...rowsOf(own)))
   // The row may repeat the time of one far above it.
-  const dated = cells.findLast(({ cell, text }) => cell.row <= own.row && text.trim() === expected.words)
+  const dated = upToOwn.findLast(({ cell, text }) => cell.row <= own.row && text.trim() === expected.words)
   // One bare figure in the column of sums makes a new sum bare too.
-  const sums = cells.find((one) => one.id === expected.amountCell)?.cell.column
+  const sums = upToOwn.findLast((one) => one.id === expected.amountCell)?.cell.column
   const bare = cells.find((one) => one.cell.column === sums && hasBareFigure(one))
-  const merged = mergedAmong(cells).map(({ cell }) => cell)
-  const shared = hasAllSharers ? merged.filter((cell) => covers(cell, own.row)) : []
+  const merged = mergedAmong(cells)
+  const shared = hasAllSharers ? merged.flatMap(({ cell }) => (covers(cell, own.row) ? cell : [])) : []
   const near = [{ ...own, row: own.row - 1, rows: ROWS_BELOW + 2 }, own, ...shared].flatMap(rowsOf)
   const top = Math.min(...near)
   const kept = new Set([
     ...Array(TOP_ROWS).keys(),
     ...[dated, bare].flatMap((one) => one?.cell.row ?? []),
     // A merged task has the values of the row in which it starts.
-    ...merged.filter((cell) => cell.column === own.column && covers(cell, top)).map(({ row }) => row),
+    ...merged.flatMap(({ cell }) => (cell.column === own.column && covers(cell, top) ? cell.row : [])),
     ...near,
   ])
   const caption = all.slice(Math.max(0, start - 1), start).filter(({ cell }) => cell === undefined)
-  const blocks = withoutStruck([
-    ...caption,
-    ...withRowsOnly(
-      cells,
-      [...kept].filter((row) => row >= 0).sort((a, b) => a - b),
-    ),
-  ])
+  const rows = [...kept].filter((row) => row >= 0).sort((a, b) => a - b)
+  const blocks = withoutStruck([...caption, ...withRowsOnly(cells, merged, rows)])
   const contexts = cellContexts(blocks, conventions)
   const block = blocks.find((one) => one.id === id)
   const row = block && contexts.get(block)

@@ -1,20 +1,24 @@
-/** A table's cells in a flat list of blocks. One operation asks for them many times, so each list is searched once. */
+/**
+ * A table's cells in a flat list of blocks, where they stand together in the order of their rows. Nothing here is cached: each
+ * step makes a new list, and a weak cache of those lists costs more in garbage collection than it saves.
+ */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { countLeading } from '#shared/plan/lib/countLeading.ts'
 
 export type CellBlock = Block & { cell: NonNullable<Block['cell']> }
 
-const tablesIn = memoizeWeak<readonly Block[], Map<number | undefined, CellBlock[]>>(() => new Map())
-
 export function cellBlocksOfTable(blocks: readonly Block[], table: number | undefined): readonly CellBlock[] {
-  const tables = tablesIn(blocks)
-  const isOwn = (block: Block): block is CellBlock => block.cell !== undefined && block.cell.table === table
-  const cells = tables.get(table) ?? blocks.filter(isOwn)
-  tables.set(table, cells)
-  return cells
+  const isOwn = ({ cell }: Block): boolean => cell !== undefined && cell.table === table
+  const start = blocks.findIndex(isOwn)
+  return start < 0 ? [] : (blocks.slice(start, blocks.findLastIndex(isOwn) + 1) as CellBlock[])
+}
+
+/** The cells that start in the rows from `first` to `last`. */
+export function cellsInRows(cells: readonly CellBlock[], first: number, last = first): CellBlock[] {
+  const [start, end] = [first, last + 1].map((row) => countLeading(cells, ({ cell }) => cell.row < row))
+  return cells.slice(start, end)
 }
 
 /** The cells that are merged over several rows. */
-export const mergedAmong = memoizeWeak((cells: readonly CellBlock[]): readonly CellBlock[] =>
-  cells.filter(({ cell }) => cell.rows !== undefined),
-)
+export const mergedAmong = (cells: readonly CellBlock[]): CellBlock[] =>
+  cells.filter(({ cell }) => cell.rows !== undefined)

@@ -73,9 +73,13 @@ export const entryOfSource = (
   ...((block.kind === 'paragraph' || block.kind === 'heading') && { readAround }),
 })
 
+const byBlock = memoizeWeak((entries: readonly Reading[]) => Map.groupBy(entries, ({ block }) => block))
+
 /** The goals or the items that the plan lists for a block. */
-export const listedIn = (plan: Plan, { block, kind }: { block: BlockId; kind: EntryKind }): Reading[] =>
-  (kind === 'goal' ? plan.goals : plan.monthly).filter((one) => one.block === block)
+export const listedIn = (
+  plan: Plan,
+  { block, kind }: { block: BlockId; kind: EntryKind },
+): readonly Reading[] => byBlock(kind === 'goal' ? plan.goals : plan.monthly).get(block) ?? []
 
 /** A block's goal or item, by its index among those that the plan lists for the block. */
 export function entryIn(
@@ -91,7 +95,7 @@ export function entryIn(
       ? { ...entry, kind: 'monthlyItem', index: -1, span }
       : null
   const key = kind === 'goal' ? 'goals' : 'monthly'
-  const listed = text.plan[key].filter((one) => one.block === id)
+  const listed = listedIn(text.plan, { block: id, kind })
   const own = listed[index]
   if (own === undefined) return block.kind === kind && index === 0 ? entry : null
   // The plan leaves out entries that were rejected or are past. Two goals may start with the same words.

@@ -19,7 +19,7 @@ import {
   type TaskCell,
   taskCellsNow,
 } from './tableRows.ts'
-import { cellBlocksOfTable, type CellBlock, mergedAmong } from '../change/tableCells.ts'
+import { cellBlocksOfTable, type CellBlock, cellsInRows, mergedAmong } from '../change/tableCells.ts'
 import type { WorkingCopy } from '../change/workingCopy.ts'
 
 type Place = Reorder['place']
@@ -52,9 +52,7 @@ function rotateRows(copy: WorkingCopy, table: number, from: number, to: number):
   const all = cellBlocksOfTable(copy.blocks, table)
   const [first, last] = [Math.min(from, to), Math.max(from, to)]
   const touched = all.filter(({ cell }) => cell.row <= last && endRow(cell) > first)
-  const rows = taskCellsNow(copy, table).flatMap(({ cell, row }) =>
-    cell.row >= first && cell.row <= last ? row : [],
-  )
+  const rows = taskCellsNow(copy, table, first, last).map(({ row }) => row)
   const times = new Set(
     rows.every(({ words }) => words === rows[0]?.words) ? rows.map(({ timeCell }) => timeCell) : [],
   )
@@ -119,13 +117,15 @@ function copyToMonth(
 ): BlockId {
   const id = copy.newId()
   const cells = cellBlocksOfTable(copy.blocks, own.cell.table)
-  const [old, serial] = [cells.filter(({ cell }) => cell.row === own.cell.row), serialColumn(cells)]
+  const [old, serial] = [cellsInRows(cells, own.cell.row), serialColumn(cells)]
   for (const added of addRow(copy, tasks, months, { id, text: '' })) {
     const source = old.find(({ cell }) => cell.column === added.cell?.column && cell.column !== serial)
     if (source?.text && source.id !== own.row.timeCell)
       copy.apply({ type: 'copy', block: added.id, at: 0, source: source.id, from: 0, to: source.text.length })
   }
-  const now = taskCellsNow(copy, own.cell.table, own.cell.row)
+  // Removing a row concerns the next task too, which the new row may have moved down.
+  const last = (tasks[tasks.indexOf(own) + 1]?.cell.row ?? Infinity) + 1
+  const now = taskCellsNow(copy, own.cell.table, own.cell.row, last)
   const left = now.find(({ block }) => block.id === own.block.id)
   if (left) removeRow(copy, now, left)
   return id

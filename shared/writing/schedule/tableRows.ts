@@ -6,7 +6,7 @@ import { rewriteCell } from '../entries/editEntry.ts'
 import { monthsInWords, UNDECIDED } from '../fields/fieldWords.ts'
 import { monthsLike } from '../fields/monthsLike.ts'
 import { rankOf } from './schedule.ts'
-import { cellBlocksOfTable, mergedAmong } from '../change/tableCells.ts'
+import { cellBlocksOfTable, cellsInRows, mergedAmong } from '../change/tableCells.ts'
 import type { ReadText, WorkingCopy } from '../change/workingCopy.ts'
 
 type Cell = NonNullable<Block['cell']>
@@ -19,11 +19,16 @@ export const taskCellsOf = ({ text }: ReadText, table: number | undefined): Task
     return block.cell && row?.holds === 'tasks' ? { block, cell: block.cell, row } : []
   })
 
-/** The same for the text as it is now, from the row `first` on, without reading it again. */
-export function taskCellsNow(copy: WorkingCopy, table: number | undefined, first = 0): TaskCell[] {
+/** The same for the text as it is now, in the rows from `first` to `last`, without reading it again. */
+export function taskCellsNow(
+  copy: WorkingCopy,
+  table: number | undefined,
+  first = 0,
+  last = Infinity,
+): TaskCell[] {
   const [rowOf, columns, tasks] = [copy.rowsNow(), copy.taskColumns(), [] as TaskCell[]]
-  for (const block of cellBlocksOfTable(copy.blocks, table)) {
-    const row = block.cell.row >= first && columns.has(block.cell.column) ? rowOf(block.id) : undefined
+  for (const block of cellsInRows(cellBlocksOfTable(copy.blocks, table), first, last)) {
+    const row = columns.has(block.cell.column) ? rowOf(block.id) : undefined
     if (row?.holds === 'tasks') tasks.push({ block, cell: block.cell, row })
   }
   return tasks
@@ -137,9 +142,8 @@ export function ownSubheading(
   tasks: readonly TaskCell[],
   { cell, row }: TaskCell,
 ): BlockId | undefined {
-  const [only, other] = cellBlocksOfTable(copy.blocks, cell.table).filter(
-    (one) => one.cell.row === cell.row - 1 && one.text.trim() !== '',
-  )
+  const above = cellsInRows(cellBlocksOfTable(copy.blocks, cell.table), cell.row - 1)
+  const [only, other] = above.filter(({ text }) => text.trim() !== '')
   const isHeading = only !== undefined && other === undefined && only.text.trim() === row.words
   const headsNext = tasks.some(
     (one) => one.cell.row === cell.row + 1 && one.row.months.join() === row.months.join(),

@@ -40,6 +40,17 @@ test('merged months take many operations without a reading for each', () => {
   expect(readings).toBeLessThan(5)
 })
 
+test.each([1, 12])(
+  'a row that moves to merged month %i leaves its month to the row that repeated it',
+  (month) => {
+    const rows = ['1月|举办棋赛', '^|举办球赛', '5月|组织春游', '|组织体检', '12月|召开年会', '^|评选先进']
+    const text = planOf(tableOf('月份|工作内容|负责人', ...rows.map((row) => `${row}|王芳`)))
+    const after = written(text, { type: 'move', entry: entryWith(text, '组织春游'), months: [month] })
+    const months = Object.fromEntries(rowsIn(after).map((row) => [row.entry.title, row.months]))
+    expect(months).toMatchObject({ 组织春游: [month], 组织体检: [5] })
+  },
+)
+
 test('a new sum is a bare figure if one far above it is', () => {
   const rows = byMonth.map((row, at) => `${row}|${at === 20 ? 500 : ''}`)
   const text = planOf(tableOf('月份|工作内容|负责人|经费', ...rows))
