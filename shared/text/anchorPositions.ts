@@ -42,13 +42,13 @@ export function writePositions(doc: Y.Doc, key: string, positions: StoredPositio
   if (front.get(key) !== value) front.set(key, value)
 }
 
+const piecesByPassage = memoizeWeak(({ pieces }: DocPassages) => Map.groupBy(pieces, ([, at]) => at.passage))
+
 /** Positions that hold to the first and to the last character of a span, so that what is typed beside it stays outside. */
-export function endsOf({ pieces }: DocPassages, { from, to }: SpotSpan): { from: string; to: string } | null {
-  const all = [...pieces]
-  const start = all.find(
-    ([, { passage, offset, length }]) => passage === from.passage && from.offset < offset + length,
-  )
-  const end = all.findLast(([, { passage, offset }]) => passage === to.passage && to.offset > offset)
+export function endsOf(source: DocPassages, { from, to }: SpotSpan): { from: string; to: string } | null {
+  const pieces = piecesByPassage(source)
+  const start = pieces.get(from.passage)?.find(([, { offset, length }]) => from.offset < offset + length)
+  const end = pieces.get(to.passage)?.findLast(([, { offset }]) => to.offset > offset)
   if (start === undefined || end === undefined) return null
   const encode = ([type, { offset, length }]: typeof start, spot: Spot, assoc: number): string => {
     const index = Math.min(length, Math.max(0, spot.offset - offset))

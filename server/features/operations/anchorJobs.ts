@@ -42,7 +42,7 @@ export function place({
   const { block, quote, before = '', after = '' } = body.anchor
   const kept = decoded(text)
   const { doc, current } = kept
-  const lines = [...current.leaves.entries()].filter(([, { id }]) => id === block)
+  const lines = current.linesOf(block)
   const [, first] = lines[0] ?? []
   if (first === undefined) return wrong('block', 'The text has no block with this id')
   const isWording = body.suggestion !== undefined

@@ -17,14 +17,21 @@ const CONTEXT_LENGTH = 32
 export class CurrentText {
   readonly body: readonly Node[]
   readonly leaves: readonly Leaf[]
+  private readonly leavesById: Map<Leaf['id'], [passage: number, Leaf][]>
   private readonly source: DocPassages
   private readonly search: SearchText
 
   constructor(doc: Y.Doc) {
     this.body = readTree(doc).body
     this.leaves = leavesOf(this.body)
+    this.leavesById = Map.groupBy(this.leaves.entries(), ([, { id }]) => id)
     this.source = passagesOfDoc(doc)
     this.search = searchTextOf(this.source.passages)
+  }
+
+  /** A block's passages, each with its index. */
+  linesOf(id: Leaf['id']): readonly [passage: number, Leaf][] {
+    return this.leavesById.get(id) ?? []
   }
 
   anchorAt(passage: number, from: number, to: number): Anchor | null {
@@ -52,10 +59,10 @@ export class CurrentText {
       if (anchor) return anchor
     }
     if (origin === undefined) return this.anchorNear(this.leaves.length)
-    const [leaf] = this.leaves
-      .filter(({ id }) => id === origin.id)
-      .sort((a, b) => similarity(b.text, origin.text) - similarity(a.text, origin.text))
-    return leaf ? this.anchorNear(this.leaves.indexOf(leaf)) : quoteAnchor(origin.id, original || origin.text)
+    const [best] = this.linesOf(origin.id).toSorted(
+      ([, a], [, b]) => similarity(b.text, origin.text) - similarity(a.text, origin.text),
+    )
+    return best ? this.anchorNear(best[0]) : quoteAnchor(origin.id, original || origin.text)
   }
 }
 

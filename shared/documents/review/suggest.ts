@@ -60,19 +60,14 @@ function wordingOf(
 }
 
 /** The first text block that a change alters, or the one above the place of new and moved blocks. */
-function passageOf(
-  { leaves }: CurrentText,
-  { cell, from, to, after, move, places = [] }: StoredChange,
-): number {
+function passageOf(current: CurrentText, { cell, from, to, after, move, places = [] }: StoredChange): number {
   const [old, now] = [leavesOf(from, cell), leavesOf(to, cell)]
   const { start, before } = trimCommon(old, now, ({ id, text }) => id + text)
   const own = move.length > 0 ? undefined : (before[0] ?? old[start - 1] ?? old[0])
-  if (own) return leaves.findIndex(({ id, text }) => id === own.id && text === own.text)
+  if (own) return current.linesOf(own.id).find(([, { text }]) => text === own.text)?.[0] ?? -1
   const { above = after, unsettled = [] } = places[0] ?? {}
   const candidates = cell === null ? above.filter((id) => !unsettled.includes(id)) : [cell]
-  return (
-    candidates.map((id) => leaves.findLastIndex((leaf) => leaf.id === id)).find((index) => index >= 0) ?? 0
-  )
+  return candidates.map((id) => current.linesOf(id).at(-1)).find(Boolean)?.[0] ?? 0
 }
 
 /** False for a change of formats or blank lines only. */
@@ -94,7 +89,7 @@ function contentOf(current: CurrentText, change: StoredChange, passage: number):
 /** Usually one. None if the text has the change already. */
 function suggestionsOf(current: CurrentText, change: StoredChange): ReviewSuggestion[] {
   const isIntact = leavesOf(change.from, change.cell).every((own) =>
-    current.leaves.some(({ id, text }) => id === own.id && text === own.text),
+    current.linesOf(own.id).some(([, { text }]) => text === own.text),
   )
   const rebased = isIntact ? null : applyToPlan([change], { front: {}, body: current.body })
   const result = rebased ?? applyChanges([change], current.body)

@@ -2,7 +2,7 @@
 import { wordDifference } from '#shared/plan/compare/wordDifference.ts'
 import { NODES } from '../../schema.ts'
 import { describe } from '../merging/conflict.ts'
-import { idsOf } from '../node.ts'
+import { idsOf, type Node } from '../node.ts'
 import { type Body, firstIds, hasId } from '../outline.ts'
 import type { StoredChange } from '../storedChange.ts'
 import { rewritesBlocks } from './changeKind.ts'
@@ -13,10 +13,11 @@ type Texts = Record<'was' | 'wanted' | 'now' | 'merged', string>
 
 /** A change stores only some rows of a table. The rows above and below those say nothing about its words. */
 function withinStoredRows(nodes: Body, { from, to }: StoredChange): Body {
-  const stored = firstIds([...from, ...to].flatMap(({ children }) => children))
+  const stored = new Set(firstIds([...from, ...to].flatMap(({ children }) => children)))
+  const isStored = (row: Node): boolean => idsOf(row).some((id) => stored.has(id))
   return nodes.map((node) => {
-    const isStored = node.children.map((row) => node.type === NODES.table && hasId(row, stored))
-    const [first, last] = [isStored.indexOf(true), isStored.lastIndexOf(true)]
+    const rows = node.type === NODES.table ? node.children : []
+    const [first, last] = [rows.findIndex(isStored), rows.findLastIndex(isStored)]
     return first < 0 ? node : { ...node, children: node.children.slice(first, last + 1) }
   })
 }
