@@ -112,9 +112,10 @@ export function followParts<T extends LinePart>(
     return names.get(title) ?? (alike.length === 1 ? alike[0]?.name : undefined) ?? ''
   }
   const [present, changedByTitle] = [new Set(parts.map(idOf)), Map.groupBy(changed, ({ title }) => title)]
-  const valuesOf = (one: Seen): string =>
-    ((present.has(idOf(one)) ? one : rowAmong(changedByTitle.get(one.title) ?? [], one, decisions)) ?? one)
-      .values
+  const valuesOf = (one: Seen): string => {
+    if (present.has(idOf(one))) return one.values
+    return rowAmong(changedByTitle.get(one.title) ?? [], one, decisions)?.values ?? one.values
+  }
   // A merge may have joined two records of the line.
   const before = Array.from(Map.groupBy(seen, idOf).values()).flatMap((same) => {
     const one = same.find(isDecided) ?? same[0]
