@@ -64,11 +64,8 @@ describe('decoding a text file', () => {
       'Tom’s quiz – €20',
     ],
     ['a Western word with two accents in a row', Buffer.from(GERMAN, 'latin1'), GERMAN],
-    [
-      'an English table with Chinese names in GB18030',
-      Buffer.from('Month,Task,Owner\r\nMarch,Quiz,\xcd\xf5\xb7\xbc\r\nMay,Fair,\xc0\xee\xce\xb0', 'latin1'),
-      'Month,Task,Owner\r\nMarch,Quiz,王芳\r\nMay,Fair,李伟',
-    ],
+    ['a text that starts like a bitmap', Buffer.from('BMI check,£20', 'latin1'), 'BMI check,£20'],
+    ['a text that starts like a program', [...Buffer.from('MZ'), ...GB], 'MZ一、工会2026年'],
     [
       'Western words with several accents',
       Buffer.from('\x93Été\x85\x94 \x96 São João, £££', 'latin1'),
@@ -76,6 +73,14 @@ describe('decoding a text file', () => {
     ],
   ])('decodes %s', async (_, bytes, text) => {
     expect(await read(bytes)).toEqual({ ok: true, text })
+  })
+  it.each([
+    ['李伟', 'c0eeceb0'],
+    ['吴秀英', 'cee2d0e3d3a2'],
+  ])('decodes GB18030 that is English except for %s', async (words, hex) => {
+    const english = 'The parents and the committee meet on Friday. '.repeat(12)
+    const bytes = [...Buffer.from(english), ...Buffer.from(hex, 'hex'), ...Buffer.from(english)]
+    expect(await read(bytes)).toEqual({ ok: true, text: english + words + english })
   })
   it('reads the budgets of Excel’s English CSV', async () => {
     const { plan } = await importOf(Buffer.from(ENGLISH, 'latin1'), 'plan.csv')
@@ -94,6 +99,18 @@ describe('decoding a text file', () => {
     ['a NUL in UTF-16', utf16(`${long}\0\n`), `${long}\n`],
   ])('tolerates %s', async (_, bytes, text) => {
     expect(await read(bytes)).toEqual({ ok: true, text })
+  })
+  it.each<[string, number[], string]>([
+    ['GB18030', GB, '一、工会2026年'],
+    ['Big5', BIG5, '一、工會2026年'],
+    ['UTF-8', [...Buffer.from('一、工会2026年')], '一、工会2026年'],
+  ])('spoils only the line of %s that has a lost or wrong byte', async (_, bytes, text) => {
+    const line = [...bytes, 0x0a]
+    for (const at of bytes.keys())
+      for (const damaged of [line.toSpliced(at, 1), line.with(at, 0xff)]) {
+        const decoded = await read([...line, ...damaged, ...line, ...line])
+        expect(decoded.ok && decoded.text.split('\n').toSpliced(1, 1)).toEqual([text, text, text, ''])
+      }
   })
 })
 
