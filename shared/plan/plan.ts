@@ -271,7 +271,8 @@ export const Budget = z
   })
   .meta({
     id: 'Budget',
-    description: 'The sums of the text that are neither a cost nor the counted budget of a goal or an item.',
+    description:
+      'The sums of the text that are no cost, no income, and not the counted budget of a goal or an item.',
   })
 export type Budget = z.infer<typeof Budget>
 
@@ -328,6 +329,12 @@ export const Plan = z
       .optional()
       .describe(
         'Spending that belongs to no goal or item, such as the lines of a budget section. Absent if there is none. A frozen plan may lack it.',
+      ),
+    income: z
+      .array(Sum)
+      .optional()
+      .describe(
+        'Money that comes in, which is in no total of spending. Absent if there is none. A frozen plan may lack it.',
       ),
     budget: Budget.optional().describe(
       'Absent if the text has no sums but the counted budgets of its entries. A frozen plan may lack it.',

@@ -93,13 +93,13 @@ export type DecideSection = { type: 'sectionSums'; heading: BlockId; counted: re
 export type DecideSum = {
   type: 'sum'
   sum: SumRef
-  as: 'cost' | 'stated' | 'subtotal' | 'leftOut'
+  as: 'cost' | 'income' | 'stated' | 'subtotal' | 'leftOut'
   /** What a cost comes to if its words are a rate, or were only partly read. It is written after them. */
   total?: string
 }
 
 /** Says what a figure is that the reader took for no sum. To count, it gains its currency or a label. */
-export type DecideFigure = { type: 'figure'; sum: Sum; as: 'cost' | 'stated' | 'leftOut' } & Pick<
+export type DecideFigure = { type: 'figure'; sum: Sum; as: 'cost' | 'income' | 'stated' | 'leftOut' } & Pick<
   DecideSum,
   'total'
 >

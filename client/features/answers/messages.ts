@@ -14,7 +14,14 @@ export const answerWords = messages({
     answered: '已记下。',
     sumMenu: (sum: string) => `金额${sum}`,
     sumIs: '这笔金额',
-    sums: { cost: '计入合计', stated: '总预算', subtotal: '小计', leftOut: '不计入', undecided: '待确认' },
+    sums: {
+      cost: '计入合计',
+      income: '收入',
+      stated: '总预算',
+      subtotal: '小计',
+      leftOut: '不计入',
+      undecided: '待确认',
+    },
     sumState: (sum: string, state: string) => `${sum}：${state}`,
     countOnce: (sum: string) => `只计一次（${sum}）`,
     enterTotal: '填写总额…',
@@ -56,6 +63,7 @@ export const answerWords = messages({
     sumIs: 'This sum',
     sums: {
       cost: 'Counts',
+      income: 'Income',
       stated: 'Total budget',
       subtotal: 'Subtotal',
       leftOut: 'Not counted',

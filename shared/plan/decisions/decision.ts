@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { FIELD_NAMES } from '../fields/fields.ts'
 
-export const SUM_ROLES = ['counted', 'stated', 'subtotal', 'leftOut'] as const
+export const SUM_ROLES = ['counted', 'income', 'stated', 'subtotal', 'leftOut'] as const
 export type SumRole = (typeof SUM_ROLES)[number]
 
 /** Why a decision does not hold any more. A sum is then left out for this reason. */

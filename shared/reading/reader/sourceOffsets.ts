@@ -28,13 +28,14 @@ export function withSourceOffsets(plan: Plan, front: Front, blocks: readonly Blo
     ...reading,
     start: (starts.get(reading.block)?.text ?? 0) + reading.start,
   })
-  const { costs, budget } = plan
+  const { costs, income, budget } = plan
   return {
     ...plan,
     sections: plan.sections.map((section) => ({ ...section, start: starts.get(section.block)?.number ?? 0 })),
     goals: plan.goals.map(shift),
     monthly: plan.monthly.map(shift),
     ...(costs && { costs: costs.map(shift) }),
+    ...(income && { income: income.map(shift) }),
     ...(budget && {
       budget: {
         ...budget,

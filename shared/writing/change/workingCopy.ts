@@ -36,7 +36,7 @@ export type ExpectedSum = {
   words: BlockSpan
   since: number
   /** `unclaimed` is left out unless an entry has it, and `uncounted` if it would be a cost. Null withdraws a decision. */
-  role: 'cost' | 'entry' | 'stated' | 'subtotal' | 'leftOut' | 'unclaimed' | 'uncounted' | null
+  role: 'cost' | 'entry' | 'income' | 'stated' | 'subtotal' | 'leftOut' | 'unclaimed' | 'uncounted' | null
   /** The author said so, so the decision is stored even if the rules agree. */
   isDecision?: boolean
   /** No operation is refused for its sake. */

@@ -41,7 +41,8 @@ export function ownSum(copy: WorkingCopy, entry: Entry): PlacedSum | undefined {
 export function leaveSumsOut(copy: WorkingCopy, ref: EntryRef): void {
   const entry = entryIn(copy.first, ref)
   for (const { words, role } of entry ? sumsOfEntry(copy, entry) : [])
-    if (role !== 'cost' && role !== 'stated') copy.expectSum({ words, since: 0, role: 'unclaimed' })
+    if (role !== 'cost' && role !== 'income' && role !== 'stated')
+      copy.expectSum({ words, since: 0, role: 'unclaimed' })
 }
 
 /** Drops the rows that the words touch, and leaves out their sums. A total stays one, since it is never added. */

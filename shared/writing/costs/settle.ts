@@ -14,6 +14,7 @@ import { type PlacedSum, sumsAt, sumsOfPlan } from './sums.ts'
 const STORED_ROLES = {
   cost: 'counted',
   entry: 'counted',
+  income: 'income',
   stated: 'stated',
   subtotal: 'subtotal',
   leftOut: 'leftOut',
@@ -24,7 +25,7 @@ const STORED_ROLES = {
 const isRight = ({ role }: PlacedSum, wanted: ExpectedSum['role']): boolean =>
   role === wanted ||
   (wanted === 'uncounted' && role !== 'cost') ||
-  (wanted === 'unclaimed' && (role === 'entry' || role === 'stated'))
+  (wanted === 'unclaimed' && (role === 'entry' || role === 'income' || role === 'stated'))
 
 const entriesByBlock = memoizeWeak(({ goals, monthly }: Plan) =>
   Map.groupBy([...goals, ...monthly], ({ block }) => block),

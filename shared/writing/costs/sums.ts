@@ -18,16 +18,17 @@ export type PlacedSum = SumLine['sums'][number] & {
   words: BlockSpan
   line: SumLine
   /** `entry` is the counted budget of a goal or an item. */
-  role: 'cost' | 'entry' | 'stated' | 'subtotal' | 'leftOut'
+  role: 'cost' | 'entry' | 'income' | 'stated' | 'subtotal' | 'leftOut'
 }
 
 const placeOf = ({ block, start }: SumRef): string => `${block} ${start}`
 
 /** In text order. */
 export const sumsOfPlan = memoizeWeak(({ plan, text }: PlanReading): PlacedSum[] => {
-  const { costs = [], budget } = plan
+  const { costs = [], income = [], budget } = plan
   const listed: [PlacedSum['role'], readonly Sum[]][] = [
     ['cost', costs],
+    ['income', income],
     ['stated', budget?.stated ? [budget.stated] : []],
     ['subtotal', budget?.subtotals ?? []],
     ['leftOut', budget?.leftOut ?? []],

@@ -52,7 +52,9 @@ function sumsLeftOut({ base, ours, theirs }: WantedRow, row: VersionedRow): Deci
   const sums = sumsOfRow(row).filter(({ sum }) => sum.amount.value === row.entry?.amount?.value)
   const own = sums.find(({ role }) => role === 'entry')
   const repeated = own
-    ? sums.filter(({ role, words }) => ['leftOut', 'subtotal'].includes(role) && words.block === row.block)
+    ? sums.filter(
+        ({ role, words }) => ['leftOut', 'income', 'subtotal'].includes(role) && words.block === row.block,
+      )
     : []
   const left = own && fieldWordsIn(dropped, 'budget') === '' ? [own, ...repeated] : repeated
   return decisionsOf(left.map(({ sum }) => sumDecision(sum, 'leftOut')))

@@ -77,7 +77,7 @@ function isLeftBare({ base, ours, theirs }: WantedRow, version: Version): boolea
 
 /** Whether the reader counts a cost in every version but not in this text, where it may have landed below the 合计. */
 export const isUncounted = (wanted: WantedRow, { sum, version }: VersionedRow): boolean =>
-  (sum?.role === 'leftOut' || sum?.role === 'subtotal') &&
+  (sum?.role === 'leftOut' || sum?.role === 'income' || sum?.role === 'subtotal') &&
   !decidedRole(sum.sum, version.decisions) &&
   rowsOfLineage(wanted).every(
     (one) => one.sum?.role === 'cost' && !decidedRole(one.sum.sum, one.version.decisions),

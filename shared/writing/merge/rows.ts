@@ -40,7 +40,7 @@ export const fieldsOfRow = ({ kind }: VersionedRow): readonly FieldName[] =>
 
 /** Whether a sum neither counts nor totals other lines, like the rate in 每人40元，共800元. */
 function isAside(own: PlacedSum): boolean {
-  if (own.role !== 'subtotal') return own.role === 'leftOut'
+  if (own.role !== 'subtotal') return own.role === 'leftOut' || own.role === 'income'
   const [first, ...others] = own.line.sums
   const isOverruled = first?.sum === own.sum && others.filter(({ isLabelled }) => isLabelled).length === 1
   return isTotalOfLines(own) ? isOverruled : others.length > 0

@@ -115,7 +115,7 @@ const AnyOperation = z.discriminatedUnion('type', [
     .strictObject({
       type: z.literal('sum'),
       sum: SumAt,
-      as: z.enum(['cost', 'stated', 'subtotal', 'leftOut']),
+      as: z.enum(['cost', 'income', 'stated', 'subtotal', 'leftOut']),
       total: Total,
     })
     .describe('Says what a sum of money is. `stated` is the total budget.'),

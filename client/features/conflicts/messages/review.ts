@@ -68,6 +68,7 @@ export const reviewWords = messages({
     },
     sumRoles: {
       counted: '计入经费',
+      income: '是收入',
       stated: '是总预算',
       subtotal: '是小计',
       leftOut: '不计入',
@@ -157,6 +158,7 @@ export const reviewWords = messages({
     },
     sumRoles: {
       counted: 'Counted as a cost',
+      income: 'Income',
       stated: 'The total budget',
       subtotal: 'A subtotal',
       leftOut: 'Not counted',

@@ -209,11 +209,13 @@ export function withSums(plan: Plan, text: SumText, decisions: Decisions = {}): 
       : entries.flatMap((one) => (corrected.has(one) ? ((corrected.get(one) as T | null) ?? []) : one))
   const others = accounts.filter(({ role, entries }) => role !== 'counted' || entries.length === 0)
   const costs = others.filter(({ role }) => role === 'counted').map((one) => costWithTitle(one, plan))
+  const income = others.filter(({ role }) => role === 'income').map((one) => costWithTitle(one, plan))
   const accounted: Plan = {
     ...plan,
     goals: correct(plan.goals),
     monthly: correct(plan.monthly),
     ...(costs.length > 0 && { costs }),
+    ...(income.length > 0 && { income }),
     ...(others.length > 0 && { budget: budgetOf(others, decisions) }),
   }
   return withCheckedBalance(accounted, decisions)

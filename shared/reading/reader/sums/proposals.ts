@@ -161,7 +161,10 @@ export function openAccounts(
         claimants,
         entries,
         goal,
-        amount: decided === 'counted' || decided === 'stated' ? withoutRate(amount) : amount,
+        amount:
+          decided === 'counted' || decided === 'income' || decided === 'stated'
+            ? withoutRate(amount)
+            : amount,
         role: decided ?? role,
         reason: reason || 'unclear',
         isAsked: asked !== undefined,

@@ -8,9 +8,9 @@ const OPENS_LIST = /[:：]\s*1[.、．](?!\d)/u
 const INSIDE_LIST = /^$|^[（(]?[单單]位[:：]|[:：]$/u
 
 /** The sums that are no entry's budget. */
-const sumsOf = ({ costs = [], budget }: Plan): Sum[] =>
+const sumsOf = ({ costs = [], income = [], budget }: Plan): Sum[] =>
   budget
-    ? [...costs, ...budget.subtotals, ...budget.leftOut, ...(budget.stated ? [budget.stated] : [])]
+    ? [...costs, ...income, ...budget.subtotals, ...budget.leftOut, ...(budget.stated ? [budget.stated] : [])]
     : costs
 
 /** The lines with a sum below a heading or a label that names a budget. Work elsewhere may have a budget too. */
