@@ -84,8 +84,19 @@ export function moveSpan(
   return true
 }
 
-/** Moves a block up (-1) or down (1) by one line. A month's heading counts as a line. */
+/** Whether a task is the first (-1) or the last (1) of its section. */
+function endsSchedule(doc: Node, index: number, direction: -1 | 1): boolean {
+  if (!isItem(doc.maybeChild(index))) return false
+  for (let at = index + direction; at >= 0 && at < doc.childCount; at += direction) {
+    if (isItem(doc.child(at))) return false
+    if (doc.child(at).type.name === NODES.heading) break
+  }
+  return true
+}
+
+/** Moves a block up (-1) or down (1) by one line. A month's heading counts as a line, and a task stays in its schedule. */
 export function moveBlock(editor: Editor, index: number, direction: -1 | 1): boolean {
+  if (endsSchedule(editor.state.doc, index, direction)) return false
   const span = { first: index, count: 1 }
   return direction === -1
     ? moveSpan(editor, span, index, 'above') || moveSpan(editor, span, index - 1, 'below')
@@ -148,9 +159,11 @@ export const MoveBlock = Extension.create({
     const level = (direction: -1 | 1) =>
       levelOf(editor.state.doc.child(indexOfCursor(editor))) > 0 &&
       (changeLevel(editor, indexOfCursor(editor), direction) || true)
+    // Where a line stops, the browser must not move the cursor off it.
+    const line = (direction: -1 | 1) => moveBlock(editor, indexOfCursor(editor), direction) || true
     return {
-      'Alt-ArrowUp': () => moveBlock(editor, indexOfCursor(editor), -1),
-      'Alt-ArrowDown': () => moveBlock(editor, indexOfCursor(editor), 1),
+      'Alt-ArrowUp': () => line(-1),
+      'Alt-ArrowDown': () => line(1),
       'Alt-Shift-ArrowUp': () => section(-1),
       'Alt-Shift-ArrowDown': () => section(1),
       Tab: () => level(1),
