@@ -27,6 +27,7 @@ import { PlacementLine } from '../annex/PlacementLine.tsx'
 import { TextAnswers } from '../answers/TextAnswers.tsx'
 import { InsertMenu } from '../fieldEditor/FieldTools.tsx'
 import { FieldsPopoverHost } from '../fieldEditor/FieldsPopoverHost.tsx'
+import { useOwnerMenu } from '../ownerPicker/useOwnerMenu.ts'
 import { LazyTaskTable } from '../table/LazyTaskTable.tsx'
 import { suggestingWords } from './messages.ts'
 import { openPrivateCopy, type PrivateCopy } from './privateCopy.ts'
@@ -57,6 +58,7 @@ function CopyEditor({
   const [isReviewing, setReviewing] = useState(false)
   const isVolatile = useSyncExternalStore(copy.isVolatile.subscribe, copy.isVolatile.get)
   useLeaveWarning(isVolatile)
+  const ownerMenu = useOwnerMenu(session.journal)
   const extensions = useMemo(
     () => [
       ReaderExtension,
@@ -65,10 +67,11 @@ function CopyEditor({
       CopyAsShown,
       MoveBlock,
       ListShortcuts,
+      ownerMenu,
       draftRedline(leavesOf(copy.base).map(({ text }) => text)),
       PlanPaste,
     ],
-    [copy, session],
+    [copy, ownerMenu, session],
   )
   const review = (): void => void copy.catchUp().then(() => setReviewing(true))
   const warning = !maySuggest ? words.closed : isVolatile ? words.volatile : null

@@ -24,6 +24,7 @@ import { headingTyping } from '../../editor/months/headingTyping.ts'
 import { SlashMenu } from '../../editor/slash/slashMenu.ts'
 import { type TableTarget, tableTarget } from '../../features/check/tableTarget.ts'
 import { usePasteNote } from '../../features/import/usePasteNote.ts'
+import { useOwnerMenu } from '../../features/ownerPicker/useOwnerMenu.ts'
 import { type ReuseActions, useReuse } from '../../features/reuse/useReuse.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -139,6 +140,7 @@ export function usePlanScreen(
 
   const commenting = useCommenting(session, user.id)
   const readNote = usePasteNote(session, stage)
+  const ownerMenu = useOwnerMenu(session.journal)
   const extensions = useMemo(
     () => [
       ReaderExtension,
@@ -149,12 +151,13 @@ export function usePlanScreen(
       MoveBlock,
       ListShortcuts,
       SlashMenu,
+      ownerMenu,
       commentExtension(commenting),
       ConflictMarkers,
       DraftNotes,
       ...readNote.pasting,
     ],
-    [commenting, readNote.pasting],
+    [commenting, ownerMenu, readNote.pasting],
   )
 
   const panels = isProjected ? PROJECTED_PANELS : panelsFor(role, summary !== undefined)

@@ -17,6 +17,7 @@ export const { readPasted } = await import('../../../client/editor/paste/readPas
 export const { toggleList } = await import('../../../client/editor/commands/toggleList.ts')
 export const { LineReading, readLeftLines } = await import('../../../client/editor/input/lineReading.ts')
 export const { MoveBlock } = await import('../../../client/editor/commands/move.ts')
+export const { applyWaitingPicks, pickOwner } = await import('../../../client/editor/owners/pickOwner.ts')
 export const { readerKey, typedPlanOf } = await import('../../../client/editor/readings/typedPlan.ts')
 export const { findCommands } = await import('../../../client/editor/slash/commands.ts')
 export const { applyToEditor, runOperations } = await import('../../../client/editor/commands/write.ts')
