@@ -7,6 +7,7 @@ import { writeFront } from '#shared/text/toDoc.ts'
 import { annexDoc } from '../fixtures/review/annexPlan.ts'
 import { cellsOfText, fromWorkbook } from '../fixtures/workbook.ts'
 import { violations } from '../harness/axe.ts'
+import { choose } from '../pages/controls.ts'
 import { type MountedPlan, NARROW } from './harness/mount.ts'
 import { mountTable } from './harness/table.ts'
 
@@ -317,4 +318,24 @@ test('[soak] a title reaches a row that is not drawn', async () => {
   await table.pastePreview.submit()
   await expect.poll(() => table.row('走访第204分会').cell('budget').textContent()).toBe('300元')
   expect((await editor.lines()).filter((line) => line.includes('300元'))).toHaveLength(1)
+})
+
+test('columns are known by the importer’s names, and she says where any other goes', async () => {
+  const { table, editor, page } = await mountTable(PLAN)
+  const preview = table.pastePreview
+  await table.row('慰问女职工').select('title')
+  await table.paste(
+    fromWorkbook([
+      ['责任人', '工作内容', '预算（万元）', '啥时候'],
+      ['高敏', '新春团拜', '0.3', '1月'],
+    ]),
+  )
+  await preview.text('不粘贴：啥时候').waitFor()
+  await choose(page.getByRole('combobox', { name: '“啥时候”贴到哪一栏' }), '时间')
+  await preview.submit()
+  await expect
+    .poll(() => table.row('新春团拜').cell('budget').textContent())
+    .toMatch(/^(?:0\.3万|3,?000)元$/u)
+  expect(await table.row('新春团拜').cell('time').textContent()).toContain('1月')
+  expect((await editor.lines()).find((line) => line.includes('新春团拜'))).toContain('高敏')
 })

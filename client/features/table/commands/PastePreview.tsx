@@ -8,6 +8,7 @@ import type { ShownRow } from '../rows.ts'
 import { type CellAssignment, exportedTitle, shownCellWords } from './cellValues.ts'
 import type { Destination, MatchedRow } from './matchSheet.ts'
 import { commandWords } from './messages.ts'
+import { PastedColumns } from './PastedColumns.tsx'
 import { previewWords } from './previewMessages.ts'
 import { Refused } from './runCommand.ts'
 import { columnName } from './setCells.ts'
@@ -109,7 +110,8 @@ export function PastePreview({ paste, refusal, onChange, onConfirm, onClose }: P
   const { refused, unchanged } = useMessages(commandWords)
   const lang = usePlanLang()
   const { changed, kept, added, leftOut, problem } = outcomeOf(paste)
-  const { rows, table, ignored } = paste
+  const { rows, table, others } = paste
+  const ignored = others.flatMap(({ heading, column }) => (column ? [] : heading))
   const questions = rows.filter(({ doubt }) => doubt !== null)
   const sure = new Set(rows.flatMap(({ to, doubt }) => (doubt === null ? to : [])))
   const free = table.filter((row) => !sure.has(row))
@@ -146,6 +148,7 @@ export function PastePreview({ paste, refusal, onChange, onConfirm, onClose }: P
           {refused(error)}
         </p>
       )}
+      <PastedColumns {...{ paste, onChange }} />
       {questions.length > 0 && (
         <section>
           <h3>{words.questions(questions.length)}</h3>

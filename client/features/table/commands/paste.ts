@@ -9,7 +9,8 @@ import type { ClipboardSheet } from './clipboardFormats.ts'
 import { commandWords } from './messages.ts'
 import { type TableCommand, Refused } from './runCommand.ts'
 import { changedCells, setOperations } from './setCells.ts'
-import { checkWidth, columnNamed, unmerged, sheetWidth } from './sheetColumns.ts'
+import { checkWidth, unmerged, sheetWidth } from './sheetColumns.ts'
+import { columnNamed } from './sheetHeadings.ts'
 
 export type GridRowLine = GridLine & { row: ShownRow }
 

@@ -7,6 +7,8 @@ export const previewWords = messages({
     title: '粘贴前请核对',
     summary: (cells: number, rows: number) =>
       `将${[cells > 0 && `修改${cells}格`, rows > 0 && `添加${rows}项`].filter(Boolean).join('，') || '保持原样'}。`,
+    columns: '这些栏目贴到哪一栏？',
+    whichColumn: (heading: string) => `“${heading}”贴到哪一栏`,
     questions: (rows: number) => `这${rows}项贴到哪里？`,
     whereTo: (title: string) => `“${title}”贴到哪里`,
     untitled: '（没有内容）',
@@ -30,6 +32,8 @@ export const previewWords = messages({
           .filter(Boolean)
           .join(' and ') || 'changes nothing'
       }.`,
+    columns: 'Where do these columns go?',
+    whichColumn: (heading) => `Where the column “${heading}” goes`,
     questions: (rows) => (rows === 1 ? 'Where does this row go?' : `Where do these ${rows} rows go?`),
     whereTo: (title) => `Where “${title}” goes`,
     untitled: '(no title)',

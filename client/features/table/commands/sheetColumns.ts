@@ -2,7 +2,6 @@
 import { parseField } from '#shared/reading/reader/entries.ts'
 import { parseMoney } from '#shared/reading/reader/values.ts'
 import { PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
-import { TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { currentLanguage } from '../../../i18n/language.ts'
 import { messagesNow } from '../../../i18n/messages.ts'
 import { type DataColumn, dataColumns } from '../cursor.ts'
@@ -13,18 +12,30 @@ import type { ClipboardSheet } from './clipboardFormats.ts'
 import { commandWords } from './messages.ts'
 import { type TableCommand, Refused } from './runCommand.ts'
 import { columnName } from './setCells.ts'
+import {
+  type ColumnChoices,
+  columnNamed,
+  columnsUnder,
+  HEADING_UNIT,
+  isOtherHeader,
+} from './sheetHeadings.ts'
 
 /** A value is in its `typedForm`. */
 export type PastedValue = { column: DataColumn; value: string }
 /** `number` counts the pasted rows from 1. */
 export type PastedRow = { number: number; title: string; values: readonly PastedValue[] }
 
+/** It is not pasted unless it has a `column`. */
+export type OtherColumn = { at: number; heading: string; column: DataColumn | undefined }
+
 export type TitledSheet = {
   rows: PastedRow[]
   /** It is laid out like the exported 任务分解表, whose budgets are only the figures that count. */
   isExport: boolean
-  /** The headings of filled columns that the table does not have. */
-  ignored: string[]
+  /** The filled columns that do not have one of the table's own headings. */
+  others: OtherColumn[]
+  /** The sheet with such a column sent elsewhere. */
+  withColumn: (at: number, column: DataColumn | null) => TitledSheet
 }
 
 /** The columns that a kind of row does not have. */
@@ -33,9 +44,6 @@ export const LACKING: Record<ShownRow['kind'], readonly DataColumn[]> = {
   monthlyItem: ['target'],
   cost: ['target', 'time', 'owners'],
 }
-
-/** The unit in a heading: 经费（万元）. */
-const UNIT = /\s*[（(](.*)[）)]$/u
 
 export const sheetWidth = (sheet: ClipboardSheet): number => Math.max(0, ...sheet.map(({ length }) => length))
 
@@ -60,14 +68,6 @@ function columnsFor(
   return fitsScreen ? shown : own
 }
 
-/** The column that a heading names, in any language. */
-export function columnNamed(heading: string | null): DataColumn | undefined {
-  const name = heading?.trim().replace(UNIT, '')
-  return dataColumns(true).find((column) =>
-    Object.values(TABLE_WORDS).some(({ columns }) => columns[column] === name),
-  )
-}
-
 /** A merged time or owner holds for each of its rows. A merged sum is spent once. */
 export function unmerged(sheet: ClipboardSheet, columns: readonly (DataColumn | undefined)[]): string[][] {
   const rows: string[][] = []
@@ -85,14 +85,16 @@ function isHeader(row: ClipboardSheet[number], at: number, sheet: ClipboardSheet
 
 /** Reads the rows under these headings. Sorting may have moved the header itself among them. */
 function readRows(
-  { typed }: TableCommand,
+  command: TableCommand,
   sheet: ClipboardSheet,
   header: ClipboardSheet[number],
+  chosen: ColumnChoices = new Map(),
 ): TitledSheet {
+  const { typed } = command
   const headings = Array.from({ length: sheetWidth([header, ...sheet]) }, (_, at) => header[at]?.trim() ?? '')
-  const columns = headings.map(columnNamed).map((one, at, all) => (all.indexOf(one) === at ? one : undefined))
+  const columns = columnsUnder(headings, chosen)
   const serial = headings.findIndex((text) => Object.values(PRINTED_WORDS).some((own) => own.number === text))
-  const [, unit = ''] = UNIT.exec(headings[columns.indexOf('budget')] ?? '') ?? []
+  const [, unit = ''] = HEADING_UNIT.exec(headings[columns.indexOf('budget')] ?? '') ?? []
   const valueOf = (text: string, column: DataColumn): string => {
     const value = typedForm(text, column, typed)
     const isScaled = column === 'budget' && parseMoney(value, unit)?.value !== parseMoney(value)?.value
@@ -103,11 +105,13 @@ function readRows(
     const filled = texts.filter((text) => text.trim() !== '').length
     // An export has its groups' names and its totals under 序号, and its own name above the header.
     const isSum = serial >= 0 && !texts[columns.indexOf('title')]?.trim() && !Number(texts[serial])
-    return filled > (at < top ? 1 : 0) && !isSum && !isHeader(texts, at, sheet)
+    return at !== top && filled > (at < top ? 1 : 0) && !isSum && !isHeader(texts, at, sheet)
   }
   const entries = [...unmerged(sheet, columns).entries()].filter(([at, texts]) => isEntry(texts, at))
-  const isIgnored = (at: number): boolean =>
-    columns[at] === undefined && at !== serial && entries.some(([, texts]) => texts[at]?.trim())
+  const isOther = (at: number): boolean =>
+    (columns[at] === undefined || !columnNamed(headings[at] ?? '')) &&
+    at !== serial &&
+    entries.some(([, texts]) => texts[at]?.trim())
   return {
     rows: entries.map(([at, texts]) => {
       const values = texts.flatMap((text, across) => {
@@ -117,9 +121,15 @@ function readRows(
       return { number: at + 1, title: values.find(({ column }) => column === 'title')?.value ?? '', values }
     }),
     isExport: serial >= 0,
-    ignored: headings.flatMap((text, at) =>
-      isIgnored(at) ? text || messagesNow(commandWords).columnNumber(at + 1) : [],
+    others: headings.flatMap((text, at) =>
+      isOther(at) || chosen.has(at)
+        ? { at, heading: text || messagesNow(commandWords).columnNumber(at + 1), column: columns[at] }
+        : [],
     ),
+    withColumn: (at, column) => {
+      const kept = [...chosen].map(([own, one]) => [own, one === column ? null : one] as const)
+      return readRows(command, sheet, header, new Map([...kept, [at, column]]))
+    },
   }
 }
 
@@ -133,9 +143,13 @@ export function titledSheet(
   group: ShownGroup | null,
 ): TitledSheet | null {
   const { grid, typed, table } = command
-  const header = sheet.find(isHeader)
-  if (header) return readRows(command, sheet, header)
   const byTitle = new Map(table.map((row) => [typedForm(row.cells.title, 'title', typed), row]))
+  const isRow = (texts: ClipboardSheet[number]): boolean =>
+    texts.some((text) => text && byTitle.has(typedForm(text, 'title', typed)))
+  // Only a caption may stand above a header in other words.
+  const first = sheet.slice(0, -1).find((texts) => texts.filter(Boolean).length > 1)
+  const header = sheet.find(isHeader) ?? (first && isOtherHeader(first) && !isRow(first) ? first : undefined)
+  if (header) return readRows(command, sheet, header)
   const namedIn = (at: number): ShownRow[] =>
     sheet.flatMap((texts) => (texts[at] && byTitle.get(typedForm(texts[at], 'title', typed))) || [])
   const named = namedIn(0)

@@ -3,6 +3,7 @@ import { ceilingOf } from '#shared/plan/plan.ts'
 import type { TypedPlanState } from '../../../editor/readings/typedPlan.ts'
 import { messagesNow } from '../../../i18n/messages.ts'
 import { openEntry } from '../../fieldEditor/openEntry.ts'
+import type { DataColumn } from '../cursor.ts'
 import { gridLinesOf } from '../lines.ts'
 import type { ShownGroup, ShownRow } from '../rows.ts'
 import { newRowIn } from '../useCellEditing.tsx'
@@ -22,7 +23,9 @@ import { LACKING, type PastedRow, type TitledSheet } from './sheetColumns.ts'
 
 /** It holds the rows as they were when she pasted, so the preview stands still while colleagues edit. */
 export type TitledPaste = SheetMatch &
-  Omit<TitledSheet, 'rows'> & {
+  Omit<TitledSheet, 'rows' | 'withColumn'> & {
+    /** The paste with one of its `others` sent elsewhere, and its rows matched again. */
+    withColumn: (at: number, column: DataColumn | null) => TitledPaste
     typed: TypedPlanState
     /** All rows of the table. */
     table: readonly ShownRow[]
@@ -42,15 +45,25 @@ export type PasteEffect = {
 
 export function preparePaste(
   command: TableCommand,
-  { rows, ...sheet }: TitledSheet,
+  sheet: TitledSheet,
   group: ShownGroup | null,
   copied: CopiedCells | null,
   isOwn: boolean,
 ): TitledPaste {
-  if (rows.length === 0) throw new Refused(messagesNow(commandWords).noCells)
+  if (sheet.rows.length === 0) throw new Refused(messagesNow(commandWords).noCells)
   const { typed, table } = command
-  const match = matchSheet(command, { ...sheet, rows }, group, copied)
-  const paste = { ...sheet, ...match, typed, table, group, copied: isOwn ? null : copied }
+  const pasteOf = (own: TitledSheet): TitledPaste => ({
+    ...own,
+    ...matchSheet(command, own, group, copied),
+    typed,
+    table,
+    group,
+    copied: isOwn ? null : copied,
+    withColumn: (at, column) => pasteOf(own.withColumn(at, column)),
+  })
+  const paste = pasteOf(sheet)
+  // She can still send a column with another heading elsewhere, and writing checks its values.
+  if (sheet.others.some(({ column }) => column)) return paste
   // No answer in the preview would mend a value in the wrong column.
   const check = valueCheck(command)
   const { changed, added } = effectOf(paste)
@@ -101,7 +114,7 @@ export function needsPreview(paste: TitledPaste): boolean {
   const { changed, leftOut } = effectOf(paste)
   return (
     paste.rows.some(isAsked) ||
-    paste.ignored.length + leftOut.length > 0 ||
+    paste.others.length + leftOut.length > 0 ||
     changed.some((cell) => replacesUnseen(cell, paste))
   )
 }
