@@ -3,17 +3,21 @@ import { memoize } from '#shared/plan/lib/memoize.ts'
 import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import type { SourceLine } from '../text/lines.ts'
+import { pattern } from '../text/patterns.ts'
 import { parseTime } from '../values/time.ts'
 
 const MAX_LENGTH = 32
 const HALF_YEAR = 6
 const ORNAMENTS = /^[^\p{L}\p{N}(（]+|[^\p{L}\p{N})）。.]+$/gu
 const NUMBERED_PERIOD = /^(?:term|semester) \d \((.+)\)$/iu
+const WEEK = /第?[1-5一二三四五]/u
+/** 10月第2-3周, 11月第一、二周: several weeks say no more than their month. */
+const SEVERAL_WEEKS = pattern`(?<=月份?)\s?${WEEK}(?:[周週]?\s?[-–—~～至到、和及,，]\s?${WEEK}){1,4}[周週](?=\s?[:：]?$)`
 
 /** Null for a day or a festival, which may be a task or the date of the line above. */
 export const monthsOfTimeLine = memoize((text): readonly number[] | null => {
   if (text.length > MAX_LENGTH || typedNumber(text) || /^[（(]|[。.]$|\n/u.test(text)) return null
-  const words = text.replace(ORNAMENTS, '').replace(NUMBERED_PERIOD, '$1')
+  const words = text.replace(SEVERAL_WEEKS, '').replace(ORNAMENTS, '').replace(NUMBERED_PERIOD, '$1')
   const time = /\p{L}|^20\d\d\D/u.test(words) && !/[（(，,]/u.test(words) ? parseTime(words) : null
   if (!time?.months?.length || time.months.length > HALF_YEAR) return null
   return time.dates.some(({ day, isFestival }) => day || isFestival) ? null : time.months
@@ -36,7 +40,7 @@ export function timeHeadings(
   const [first = 0] = found[0] ?? []
   const text = lines[first]?.text ?? ''
   const leads = isHeading(first - 1) || /[a-z]/iu.test(text) || isPlainMonth(text)
-  return new Map(
-    found.length > 1 && leads ? found.filter(([at]) => !isPlainMonth(lines[at]?.text ?? '')) : [],
-  )
+  const isHeadingLine = (own: string): boolean =>
+    (SEVERAL_WEEKS.test(own) && /[:：]$/u.test(own)) || (found.length > 1 && leads && !isPlainMonth(own))
+  return new Map(found.filter(([at]) => isHeadingLine(lines[at]?.text ?? '')))
 }
