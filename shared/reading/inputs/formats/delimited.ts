@@ -1,10 +1,14 @@
 import { CsvError, parse } from 'csv-parse/browser/esm/sync'
+import { langOf } from '#shared/plan/blocks/lang.ts'
 import { columnsOf, isColumnName } from '../../reader/values.ts'
 import { refusalOf, UnreadableFile } from '../decode.ts'
 import type { DocumentText } from '../docx/document.ts'
 import { isMarkdown } from '../markdown.ts'
 import { type FileText, textOfString } from '../textToBlocks.ts'
-import { DocumentBuilder, gridOf, MAX_IMPORTED_CELLS } from './builder.ts'
+import { DocumentBuilder, gridOf, type ImportGrid, MAX_IMPORTED_CELLS } from './builder.ts'
+import { writeDecimalPoints } from './decimalCommas.ts'
+import { mended } from './mended.ts'
+import { writeSerialDates } from './serialDates.ts'
 import { withTabTables } from './tabTables.ts'
 
 const DELIMITERS = ['\t', ',', ';', '，', '；', '|', '｜']
@@ -37,6 +41,14 @@ function isHeader(line: string, delimiter: string): boolean {
   return columnsOf(cells.filter(isColumnName)) !== null
 }
 
+/** Delimited text has no number formats, so its dates and sums come as the spreadsheet held them. */
+function gridOfValues(rows: readonly (readonly string[])[]): ImportGrid {
+  const grid = gridOf(rows)
+  writeSerialDates(grid, langOf(rows.slice(0, SAMPLE_LINES).flat()) === 'en')
+  writeDecimalPoints(grid)
+  return grid
+}
+
 /** Reads a .csv or .tsv file. Throws UnreadableFile. */
 export function readCsv(source: string): DocumentText {
   const text = source.replace(/\r\n?/gu, '\n')
@@ -48,7 +60,7 @@ export function readCsv(source: string): DocumentText {
   const [likeliest = ','] = DELIMITERS.toSorted((a, b) => score(b) - score(a))
   const builder = new DocumentBuilder()
   builder.addGrid(
-    gridOf(parseRows(text.replace(DELIMITER_HINT, ''), DELIMITER_HINT.exec(text)?.[1] ?? likeliest)),
+    gridOfValues(parseRows(text.replace(DELIMITER_HINT, ''), DELIMITER_HINT.exec(text)?.[1] ?? likeliest)),
   )
   return builder.build()
 }
@@ -93,7 +105,7 @@ function readTextTables(source: string): DocumentText | null {
     const rows = isClosed ? regularRows(lines.slice(at, end).join('\n'), delimiter) : null
     if (rows !== null) {
       builder.addText(lines.slice(written, at).join('\n'))
-      builder.addGrid(gridOf(rows))
+      builder.addGrid(gridOfValues(rows))
       written = end
     }
     at = end - 1
@@ -109,7 +121,7 @@ export function textWithTables(text: string): FileText {
   if (!read.ok) return read
   try {
     const delimited = isMarkdown(text) ? null : readTextTables(read.document.text)
-    return { ok: true, document: withTabTables(delimited ?? read.document) }
+    return { ok: true, document: mended(withTabTables(delimited ?? read.document)) }
   } catch (cause) {
     return refusalOf(cause)
   }

@@ -13,13 +13,14 @@ import { readStream } from './compoundFile.ts'
 import { readCsv, textWithTables } from './delimited.ts'
 import { readDoc } from './doc.ts'
 import { looksLikeHtml, documentOfWebPage } from './html.ts'
+import { mended } from './mended.ts'
 import { withTabTables } from './tabTables.ts'
 import { readXls } from './xls.ts'
 import { readXlsx, WORKBOOK } from './xlsx.ts'
 
 const accept = (document: DocumentText): FileText => ({
   ok: true,
-  document: withTabTables(withoutExportMarks(document)),
+  document: mended(withTabTables(withoutExportMarks(document))),
 })
 
 function readText(text: string, name: string): FileText {
@@ -33,7 +34,7 @@ async function readOffice(bytes: Uint8Array, TextDecoder: Decoder): Promise<File
   if (hasAsciiAt(bytes, 'PK') && !exceedsImportLimit(bytes) && hasPart(bytes, WORKBOOK))
     return accept(await readXlsx(new OfficePackage(bytes, strictly(TextDecoder))))
   const read = textOfFile(bytes, TextDecoder)
-  if (read.ok) return { ...read, document: withTabTables(read.document) }
+  if (read.ok) return { ...read, document: mended(withTabTables(read.document)) }
   // Either kind of file can embed the other, so the top-level stream decides.
   const workbook = read.why === 'old-word' ? await readStream(bytes, /^(?:work)?book$/iu) : null
   if (workbook?.length) return accept(readXls(workbook))
