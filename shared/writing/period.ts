@@ -12,7 +12,7 @@ type Text = { front: Front; blocks: readonly Block[] }
 type Read = (front: Front, blocks: readonly Block[]) => { plan: Plan }
 
 /** Stored for an edited plan without a period, so that the reader takes none from its running text. */
-const NO_PERIOD: StoredPeriod = { from: null, to: null, text: null, basis: '-' }
+export const NO_PERIOD: StoredPeriod = { from: null, to: null, text: null, basis: '-' }
 /** An edit that puts more blocks than these on a blank page brings a whole plan. */
 const FEW_BLOCKS = 5
 

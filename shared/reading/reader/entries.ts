@@ -31,6 +31,7 @@ export {
   parseField,
   fieldValuesIn,
 } from './fields/values.ts'
+export { labelledPeriod, namesTwoYears } from './front/importedPeriod.ts'
 export { keptPeriod, usualPeriod, withBasis } from './front/keptPeriod.ts'
 export { conventionsOf } from './phrases/conventions.ts'
 export { areGuessedOwners } from './phrases/people.ts'

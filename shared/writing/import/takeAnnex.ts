@@ -27,7 +27,7 @@ export const isAnnexNote = (line: string, name: string): boolean =>
   line !== name && line.replace(NOTE, '').replace(/^\d{1,2}\s?[.．、]\s*/u, '') === name
 
 /** The text of each place in a table. A merged cell stands in its first column, in each of its rows. */
-function gridOf(table: readonly ImportedCell[][]): string[][] {
+export function wordsByPlace(table: readonly ImportedCell[][]): string[][] {
   const grid = table.map((): string[] => [])
   for (const { words, row, column, rows = 1 } of placeCells(table))
     for (const cells of grid.slice(row, row + rows)) cells[column] = words.trim()
@@ -36,7 +36,7 @@ function gridOf(table: readonly ImportedCell[][]): string[][] {
 
 /** Null unless the header has the annex's columns. What a column was added for becomes a note. */
 function readTable(table: readonly ImportedCell[][], lang: Plan['lang']): Annex | null {
-  const [header = [], ...grid] = gridOf(table)
+  const [header = [], ...grid] = wordsByPlace(table)
   const columns = header.map((heading) => annexColumnOf(heading, lang))
   const isFull = ANNEX_COLUMNS.every((column) => column === 'target' || columns.includes(column))
   // A compact annex leaves out its empty columns.
