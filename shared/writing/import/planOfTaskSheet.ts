@@ -1,13 +1,14 @@
 /** Writes a plan whose rows and total are those of an imported task table. */
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { FIELDS_OF } from '#shared/reading/reader/entries.ts'
 import { withoutStruck } from '#shared/reading/reader/text.ts'
 import { PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
 import { cellLine, rowWords } from '#shared/reading/table/rowWords.ts'
-import { taskTableOf } from '#shared/reading/table/table.ts'
+import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import { applyToText, type Text } from '../change/change.ts'
 import type { ReadText } from '../change/workingCopy.ts'
-import type { AddEntry, Operation } from '../operations.ts'
+import type { AddEntry, EntryRef, Operation } from '../operations.ts'
 import { readText, write } from '../write.ts'
 import type { ImportedTaskSheet, SheetEntry } from './takeTaskSheet.ts'
 
@@ -15,6 +16,8 @@ type Lang = ImportedTaskSheet['lang']
 
 /** `remark` is what the row's notes say beside its fields. */
 type Addition = { operation: AddEntry; remark: string }
+
+const refOf = ({ block, kind, index }: TaskRow): EntryRef => ({ block, kind, index })
 
 function additionOf({ kind, cells, unit }: SheetEntry, id: BlockId, lang: Lang): Addition {
   const words = rowWords(cells, kind === 'goal', unit, lang)
@@ -27,18 +30,50 @@ function additionOf({ kind, cells, unit }: SheetEntry, id: BlockId, lang: Lang):
   }
 }
 
-/** A figure in a task's title would be a goal too, and a date in a goal's a task. The table lists those itself. */
-function dropsOfSideRows({ plan, blocks }: ReadText, added: readonly AddEntry[]): Operation[] {
+/** The rows of each line. Goals that shared a sentence follow each other, and have it as their title. */
+function byLine(added: readonly AddEntry[]): AddEntry[][] {
+  const lines: AddEntry[][] = []
+  for (const row of added) {
+    const line = lines.at(-1) ?? []
+    const isShared = line.every(
+      ({ kind, changes }) =>
+        kind === 'goal' && changes.what === row.changes.what && changes.target !== row.changes.target,
+    )
+    if (row.kind === 'goal' && line.length > 0 && isShared) line.push(row)
+    else lines.push([row])
+  }
+  return lines
+}
+
+/**
+ * Makes each line give just its rows. A figure in a task's title would be a goal too, and a date in a goal's a task,
+ * but the table lists those itself.
+ */
+function settleLines({ plan, blocks }: ReadText, lines: readonly AddEntry[][]): Operation[] {
   const byBlock = Map.groupBy(taskTableOf(plan, withoutStruck(blocks)).rows, ({ block }) => block)
-  return added.flatMap(({ id, kind: wanted, changes }) => {
-    const rows = byBlock.get(id) ?? []
-    const alike = rows.filter(({ kind }) => kind === wanted)
-    // Goals that shared a sentence have the same title.
-    const own = alike.find(({ cells }) => cells.target === changes.target) ?? alike[0]
-    return rows
-      .filter((row) => row !== own)
-      .map(({ block, kind, index }): Operation => ({ type: 'drop', entry: { block, kind, index } }))
+  return lines.flatMap(([first, ...others]): Operation[] => {
+    const rows = (first && byBlock.get(first.id)) ?? []
+    const own = rows.find(({ kind }) => kind === first?.kind)
+    const spare = new Set(rows.filter((row) => row !== own))
+    const further = others.map((other): Operation => {
+      const { what: _what, target, ...changes } = other.changes
+      const row = [...spare].find(({ kind, cells }) => kind === 'goal' && cells.target === target)
+      if (row === undefined) return other
+      spare.delete(row)
+      return { type: 'set', entry: refOf(row), changes, keepsSentence: true }
+    })
+    return [...further, ...[...spare].map((row): Operation => ({ type: 'drop', entry: refOf(row) }))]
   })
+}
+
+/** The writer adds tasks in the calendar's order. A table that lists each month once keeps its own. */
+function inSheetOrder(blocks: readonly Block[], added: readonly AddEntry[]): readonly Block[] {
+  const dated = new Map(blocks.flatMap((block) => (block.months?.length ? [[block.id, block] as const] : [])))
+  const listed = added.flatMap(({ id }) => dated.get(id) ?? [])
+  const runs = listed.map(({ months }) => months?.join()).filter((months, at, all) => months !== all[at - 1])
+  if (new Set(runs).size < runs.length) return blocks
+  const next = listed.values()
+  return blocks.map((block) => (dated.has(block.id) ? (next.next().value ?? block) : block))
 }
 
 /** `head` has only the title. `unused` has the table's words that the text could not take. */
@@ -61,8 +96,10 @@ export function planOfTaskSheet(
   const added = additions.map(({ operation }) => operation)
   const budget = stated && rowWords(stated.cells, true, stated.unit, lang).budget
   const hasCosts = added.some(({ kind }) => kind === 'cost')
-  run(() => added)
-  run((read) => dropsOfSideRows(read, added))
+  const lines = byLine(added)
+  run(() => lines.flatMap(([first]) => first ?? []))
+  text = { ...text, blocks: inSheetOrder(text.blocks, added) }
+  run((read) => settleLines(read, lines))
   run(() => [
     ...(budget ? [{ type: 'budget', words: budget } as const] : []),
     ...(hasCosts && includesEntries !== null

@@ -68,10 +68,14 @@ test('a pasted cell of two lines gives two tasks, and the text after the table s
   expect(blocks.at(-1)?.text).toBe('以上安排,请周知。')
 })
 
-test.each(['04/05/2027', '第7周', '46496'])('a row dated %s stays an item', async (time) => {
+test.each(['04/05/2027', '第7周'])('a row dated %s stays an item', async (time) => {
   expect(await importOf(CSV.replace('4月', time), 'a.csv')).toMatchObject({
     items: ['举办棋赛 林芳', ITEMS[1]],
   })
+})
+
+test('a row dated by a serial number has its month', async () => {
+  expect(await importOf(CSV.replace('4月', '46496'), 'a.csv')).toMatchObject({ items: ITEMS })
 })
 
 test.each([
@@ -81,7 +85,7 @@ test.each([
   ['约1800', 1800],
   ['1800-2000', 1800],
   ['0.18万', 1800],
-  ['1800,5', undefined],
+  ['1800,5', 1800.5],
   ['12.000', undefined],
   ['200元/人', undefined],
   ['人均200', undefined],
