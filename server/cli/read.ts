@@ -3,8 +3,7 @@ import { basename, extname, join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { BlockId } from '#shared/plan/ids.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { totalBudget } from '#shared/reading/budget/total.ts'
-import { budgetSummaryLines } from '#shared/reading/budget/words.ts'
+import { moneySummaryLines } from '#shared/reading/budget/incomeWords.ts'
 import type { Unreadable as Reason } from '#shared/reading/inputs/decode.ts'
 import { readInput } from '#shared/reading/inputs/formats/readInput.ts'
 import { importLimit } from '#shared/reading/inputs/importLimit.ts'
@@ -123,7 +122,7 @@ function summaryOf(file: string, { plan, questionCount }: Reading): string {
       (item) =>
         `  ${monthsOf(item)}${item.recurrence === null ? '' : ` ${item.recurrence.text}`}  ${item.task}`,
     ),
-    ...budgetSummaryLines(totalBudget(plan), lang),
+    ...moneySummaryLines(plan, lang),
   ].join('\n')
 }
 

@@ -10,11 +10,12 @@ import {
 } from '#shared/reading/proofreading/contradictions/contradictions.ts'
 import type { ProofFinding } from '#shared/reading/proofreading/finding.ts'
 import { proofread } from '#shared/reading/proofreading/proofread.ts'
-import { makeReader } from '#shared/reading/reader/read.ts'
+import { makeReader, type PlanReading } from '#shared/reading/reader/read.ts'
 import { isIgnored } from '#shared/text/ignoredFindings.ts'
 import { withNotes } from '#shared/text/withNotes.ts'
 
 export type CheckedText = {
+  reading: PlanReading
   plan: Plan
   /** With the decisions as they apply to the present words. */
   front: Front
@@ -33,6 +34,7 @@ export function checkText(
   const { plan } = reading
   const findings = check(plan, front, blocks)
   return {
+    reading,
     plan,
     front: reading.front,
     contradictions: contradictionsOf(reading, members),

@@ -6,7 +6,8 @@ import type { Amount } from '#shared/plan/plan.ts'
 import { isRightAsRead } from '#shared/plan/decisions/parts.ts'
 import type { ProofFinding } from '#shared/reading/proofreading/finding.ts'
 import { withoutStruck } from '#shared/reading/reader/text.ts'
-import { excessOf, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
+import { remainderOf } from '#shared/reading/budget/remainder.ts'
+import { type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
 import type { Question, ReadPlan } from './question.ts'
 import { openQuestions } from './questions.ts'
 
@@ -63,12 +64,18 @@ export function placesToCheck(
     )
   const isAsked = ({ kind, block }: Finding): boolean =>
     kind === 'doubt' ? !text.front?.summary : kind.startsWith('goal-no-') && offered.has(block)
-  const [excess, sum] = [excessOf(table), text.plan.budget?.stated]
-  const isAtLeast = table.combination === 'undecided'
+  const [remainder, sum] = [remainderOf(table), text.plan.budget?.stated]
   return {
     overspending:
-      sum && excess && excess.value > 0
-        ? { kind: 'overspent', block: sum.block, quote: sum.quote, stated: sum.amount, excess, isAtLeast }
+      sum && remainder && remainder.state !== 'left'
+        ? {
+            kind: 'overspent',
+            block: sum.block,
+            quote: sum.quote,
+            stated: sum.amount,
+            excess: remainder.amount,
+            isAtLeast: remainder.state === 'atLeastOver',
+          }
         : null,
     questions,
     findings: withOneYearPerMask(findings).filter((finding) => !isAsked(finding) && !isMonthKept(finding)),

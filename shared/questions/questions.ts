@@ -26,7 +26,7 @@ export function openQuestions(
   return [...inOrder(placed, text), ...combinationQuestions(table)]
 }
 
-/** The answers that take one press. The sum menu, a doubt's choices and the table's head have the others. */
+/** The answers that take one press. The sum menu, a doubt's choices and the switch below the budget have the others. */
 export function answersTo(question: Question, text: ReadText): QuestionAnswer[] {
   switch (question.kind) {
     case 'work':

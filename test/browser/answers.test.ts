@@ -12,7 +12,7 @@ type Edit = [before: string, after: string]
 type Journey = {
   locale: string
   text: string
-  labels: Record<'task' | 'plain' | 'goal' | 'section' | 'noRepeats' | 'eligible', string>
+  labels: Record<'task' | 'plain' | 'goal' | 'section' | 'eligible', string>
   /** Words of the lines that are misread, and a cost of the section whose sums are not counted. */
   misread: Record<'reminder' | 'task' | 'goal' | 'cost', string>
   online: Edit[]
@@ -41,7 +41,6 @@ const JOURNEYS: Journey[] = [
       plain: '普通文字',
       goal: '目标',
       section: '本节的所有金额',
-      noRepeats: '没有重复',
       eligible: '应到',
     },
     misread: { reminder: '穿好运动鞋', task: '整理会员档案', goal: '食堂让大家满意', cost: '650元' },
@@ -77,7 +76,6 @@ const JOURNEYS: Journey[] = [
       plain: '普通文字',
       goal: '目標',
       section: '本節的所有金額',
-      noRepeats: '沒有重複',
       eligible: '應到',
     },
     misread: { reminder: '穿好運動鞋', task: '整理會員檔案', goal: '食堂讓大家滿意', cost: '650元' },
@@ -113,7 +111,6 @@ Mooring: £500`,
       plain: 'Plain text',
       goal: 'Goal',
       section: 'All sums of this section',
-      noRepeats: 'No:',
       eligible: 'Eligible',
     },
     misread: { reminder: 'Bring dry', task: 'Somebody has to', goal: 'We want a boathouse', cost: '£650' },
@@ -162,7 +159,7 @@ test.each(JOURNEYS)(
     await answers.item(labels.section).click()
     await answers.section.confirm()
     await table.openTab()
-    await table.button(labels.noRepeats).click()
+    await desk.totals.combineFromTable('added')
     await expect.poll(() => table.total.textContent()).toContain('5,860')
     await desk.goOnline()
     await desk.status('saved').waitFor()

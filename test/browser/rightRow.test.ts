@@ -109,7 +109,7 @@ test('work that is shared out offline and in a spreadsheet is adopted with each 
     await expect.poll(() => device.editor.lines()).toEqual(lines)
     await leave(device)
   }
-  await desk.table.button('没有重复').click()
+  await desk.totals.combineFromTable('added')
   await expect.poll(() => desk.table.total.textContent()).toBe('已安排 18,800元 / 总预算20,000元 还剩1,200元')
   await desk.table.showText()
   await expect.poll(() => desk.conflicts.markers.count()).toBe(0)

@@ -22,8 +22,7 @@ test('[R14] costs are rows in every grouping, and stay apart from the entries un
     await expect.poll(() => table.group('其他经费').titles()).toEqual(['节日慰问品', '活动室器材'])
   }
   expect(await table.group('其他经费').sum.textContent()).toBe('15,000元')
-  await table.button('已包括，合计15,000元').waitFor()
-  await table.button('不包括，合计18,000元').waitFor()
+  await table.button('去正文确定').waitFor()
   expect(await violationsInBoth(table.root)).toEqual([])
   await table.group('其他经费').checkbox.click()
   await expect.poll(() => table.ticked()).toEqual(['节日慰问品', '活动室器材'])
@@ -40,12 +39,13 @@ test('[R14] the answer gives the total for everybody, and can be changed', async
   const { table } = plan
   const colleague = await plan.openAs('member')
   await colleague.table.openTab()
-  await table.button('已包括，合计15,000元').click()
+  await plan.totals.combineFromTable('included')
   await expect
     .poll(() => colleague.table.total.textContent())
     .toBe('已安排 15,000元 / 总预算20,000元 还剩5,000元')
-  await table.button('更改').click()
-  await table.button('不包括，合计18,000元').click()
+  await table.showText()
+  await plan.totals.combine('added')
+  await table.openTab()
   await expect.poll(() => table.total.textContent()).toBe('已安排 18,000元 / 总预算20,000元 还剩2,000元')
   await plan.press('ControlOrMeta+z')
   await expect.poll(() => table.total.textContent()).toContain('还剩5,000元')
@@ -95,24 +95,6 @@ test('Enter after a new cost opens the next, and the costs are added to the task
   await expect
     .poll(async () => (await plan.editor.lines()).join())
     .toContain('报刊：600元,尚未安排的经费：16400元')
-})
-
-test('[R14] costs that repeat a task are ticked, stay in the text, and are counted once', async () => {
-  const plan = await mountTable(BOTH.replace('经费：3000元', '经费：16000元'))
-  const { table } = plan
-  const lines = await plan.editor.lines()
-  await table.button('有，选出重复的…').click()
-  const dialog = plan.page.getByRole('dialog')
-  await dialog.getByRole('checkbox', { name: '活动室器材' }).check()
-  await dialog.getByText('合计28,000元').waitFor()
-  expect(await violationsInBoth(dialog)).toEqual([])
-  await dialog.getByRole('button', { name: '不重复计入' }).click()
-  await expect.poll(() => table.total.textContent()).toContain('已安排 28,000元')
-  expect(await plan.editor.lines()).toEqual(lines)
-  await plan.press('ControlOrMeta+z')
-  await table.button('没有重复，合计31,000元').click()
-  await expect.poll(() => table.total.textContent()).toContain('已安排 31,000元')
-  expect(await table.button('更改').count()).toBe(0)
 })
 
 test('[soak] a sum that was only partly read is typed from the list', async () => {
@@ -211,7 +193,7 @@ test('in 建议模式 a cost’s new sum is marked, and the question is left to 
   const { table, suggesting } = await mountTable(BOTH)
   await suggesting.start()
   await table.text('这要由起草人在计划里确定').waitFor()
-  expect(await table.button('不包括').count()).toBe(0)
+  expect(await table.button('去正文确定').count()).toBe(0)
   await table.row('器材').set('budget', '2500')
   await expect
     .poll(() => table.root.locator('[data-changed]').allTextContents())

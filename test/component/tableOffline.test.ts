@@ -156,7 +156,7 @@ test.each(layouts)(
     const [plan, colleague] = await mountBoth(layout)
     const { table, history } = plan
     await table.decideSum('5000元', '不计入')
-    await table.button(/^不包括/u).click()
+    await plan.totals.combineFromTable('added')
     const first = [
       '走访职工',
       '组织春游',

@@ -30,7 +30,7 @@ export class Editor extends Region {
 
   /** The first top-level block with this text. */
   block(text: Name): Locator {
-    return this.find('> :not(.month-heading)', text).first()
+    return this.find('> :not(.month-heading, .budget-foot)', text).first()
   }
 
   goals(text?: Name): Locator {
@@ -134,7 +134,9 @@ export class Editor extends Region {
   lines(selector = '*'): Promise<string[]> {
     return this.root.evaluate((root, wanted) => {
       const copy = root.cloneNode(true) as HTMLElement
-      for (const widget of copy.querySelectorAll('.chips, .month-heading, [class^="collaboration-carets"]'))
+      for (const widget of copy.querySelectorAll(
+        '.chips, .month-heading, .budget-foot, [class^="collaboration-carets"]',
+      ))
         widget.remove()
       return [...copy.children]
         .filter((block) => block.matches(wanted))
@@ -163,7 +165,10 @@ export class Editor extends Region {
         text: [...item.childNodes]
           .filter(
             (child) =>
-              !(child instanceof Element && child.matches('.chips, [class^="collaboration-carets"]')),
+              !(
+                child instanceof Element &&
+                child.matches('.chips, .budget-foot, [class^="collaboration-carets"]')
+              ),
           )
           .map(({ textContent }) => textContent)
           .join(''),

@@ -8,6 +8,7 @@ import { type Name, Region } from './region.ts'
 import { Screens } from './screens.ts'
 import { CheckPanel, CorrectionForm, MonthPicker, SidePanel } from './sidePanels.ts'
 import { TaskTable } from './taskTable.ts'
+import { Totals } from './totals.ts'
 import { BlockHandle, BlockMenu, FindBar, ImageTools, InsertMenu, LinkTools, Toolbar } from './toolbars.ts'
 
 /** The plan screen, in component tests and full-stack journeys alike. */
@@ -22,6 +23,7 @@ export class PlanPage extends Screens {
   readonly blockMenu = new BlockMenu(this.page)
   readonly panel = new SidePanel(this.page)
   readonly table = new TaskTable(this.page)
+  readonly totals = new Totals(this.page)
   readonly monthPicker = new MonthPicker(this.page)
   readonly check = new CheckPanel(this.page)
   readonly correction = new CorrectionForm(this.page)

@@ -35,7 +35,7 @@ export function rectOf(editor: Editor, index: number): BlockRect | null {
 export function blockAt(editor: Editor, y: number): BlockRect | null {
   const { left, right } = editor.view.dom.getBoundingClientRect()
   const hit = document.elementFromPoint((left + right) / 2, y)?.closest('.tiptap > *')
-  if (!(hit instanceof HTMLElement) || hit.classList.contains('month-heading')) return null
+  if (!(hit instanceof HTMLElement) || hit.matches('.month-heading, .budget-foot')) return null
   if (!editor.view.dom.contains(hit)) return null
   const index = editor.state.doc.resolve(editor.view.posAtDOM(hit, 0)).index(0)
   return rectOf(editor, index)

@@ -3,7 +3,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { Question } from '#shared/questions/question.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
-import { budgetSummaryLines } from '#shared/reading/budget/words.ts'
+import { moneySummaryLines } from '#shared/reading/budget/incomeWords.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { usePaged } from '../../ui/usePaged.tsx'
 
@@ -12,7 +12,7 @@ type Props = { plan: Plan; questions: readonly Question[]; onGo: (block: BlockId
 /** What the budgets come to. It is no finding: a budget may rightly be left out. */
 export default function BudgetSummary({ plan, questions, onGo }: Props): ReactNode {
   const budget = useMemo(() => totalBudget(plan), [plan])
-  const [total, ...lines] = budgetSummaryLines(budget, useLanguage())
+  const [total, ...lines] = moneySummaryLines(plan, useLanguage(), budget)
   // A sum that the table asks about is listed above already.
   const isUndecided = questions.some(({ kind }) => kind === 'combination')
   const asked = new Set([...questions, ...(isUndecided ? (plan.costs ?? []) : [])].map(({ block }) => block))

@@ -97,7 +97,12 @@ export function CheckPanel(props: CheckPanelProps) {
           />
         </details>
       )}
-      <QuestionList questions={questions} onGo={(question) => onGoToTable({ kind: 'question', question })} />
+      <QuestionList
+        questions={questions}
+        onGo={(question) =>
+          question.kind === 'combination' ? onGo(question.block) : onGoToTable({ kind: 'question', question })
+        }
+      />
       {[...Map.groupBy(findings, ({ kind }) => kind)].map(([kind, found]) => (
         <details
           key={kind}

@@ -19,6 +19,7 @@ import { useMe } from '../../ui/useMe.ts'
 import { PlacementLine } from '../annex/PlacementLine.tsx'
 import { ReportFindingsContext } from '../check/reportFindingsContext.ts'
 import { reportWords } from '../check/reportMessages.ts'
+import { AnnexView } from './AnnexView.tsx'
 import { ContradictionRow } from './ContradictionRow.tsx'
 import { DisagreementRow } from './DisagreementRow.tsx'
 import { FactRows } from './FactRows.tsx'
@@ -62,7 +63,7 @@ export default function LastLookList(props: LastLookProps) {
   const review = useReview(session, date)
   const { unanswered, conflicts, answered, internal, unchanged, openConsultation } = review
   const { contradictions, clutter, splits, blanks, signingDate, endedIn, frozen } = review
-  const { overspending, questions, unowned } = review
+  const { overspending, twoTotals, questions, unowned } = review
   const { document } = frozen
   const fromReports = use(ReportFindingsContext)
   const unreported = fromReports.find((one) => one.kind === 'unreported')
@@ -113,7 +114,7 @@ export default function LastLookList(props: LastLookProps) {
   return (
     <section ref={section} className="last-look" aria-label={words.title} tabIndex={-1}>
       <ul className="list">
-        <MoneyRows {...{ overspending, questions, onTable }} />
+        <MoneyRows {...{ overspending, twoTotals, questions, onTable, onGo }} />
         <FactRows facts={totals} onGo={onGo} />
         {conflicts > 0 && (
           <LastLookRow tone="bad" action={open(words.decide, 'check')}>
@@ -240,6 +241,7 @@ export default function LastLookList(props: LastLookProps) {
         )}
         {fine.length > 0 && <LastLookRow tone="good">{fine.join(' · ')}</LastLookRow>}
       </ul>
+      {!review.isSummary && <AnnexView frozen={frozen} />}
       <PlacementLine
         place="lastLook"
         session={session}

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { TextReview } from '#shared/documents/lastLook/lastLook.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import type { Question } from '#shared/questions/question.ts'
 import { QUESTION_WORDS } from '#shared/questions/words.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -47,23 +48,34 @@ function QuestionRows({ kinds, questions, onTable }: KindsProps): ReactNode {
   })
 }
 
+type MoneyProps = Leads &
+  Pick<TextReview, 'overspending' | 'twoTotals' | 'questions'> & { onGo: (block: BlockId) => void }
+
 /** Overspending, and what the total still depends on. */
-export function MoneyRows({
-  overspending,
-  questions,
-  onTable,
-}: Leads & Pick<TextReview, 'overspending' | 'questions'>): ReactNode {
+export function MoneyRows({ overspending, twoTotals, questions, onTable, onGo }: MoneyProps): ReactNode {
+  const words = useMessages(lastLookWords)
   const { overspent } = useMessages(QUESTION_WORDS)
+  const combination = questions.find(({ kind }) => kind === 'combination')
   return (
     <>
-      {overspending && (
+      {twoTotals && (
+        <LastLookRow tone="warn" action={{ name: words.edit, run: () => onGo(twoTotals.inText.block) }}>
+          {words.twoTotals(sumText(twoTotals.inText.amount), sumText(twoTotals.total))}
+        </LastLookRow>
+      )}
+      {overspending && !twoTotals && (
         <TableRow
           target={{ kind: 'total' }}
           text={overspent(sumText(overspending.excess), sumText(overspending.stated), overspending.isAtLeast)}
           onTable={onTable}
         />
       )}
-      <QuestionRows kinds={['wrong-total', 'combination', 'sum']} {...{ questions, onTable }} />
+      {combination && (
+        <LastLookRow tone="warn" action={{ name: words.decide, run: () => onGo(combination.block) }}>
+          {words.questions.combination(1, '')}
+        </LastLookRow>
+      )}
+      <QuestionRows kinds={['wrong-total', 'sum']} {...{ questions, onTable }} />
     </>
   )
 }

@@ -19,6 +19,9 @@ export const lastLookWords = messages({
     unowned: (count: number, titles: readonly string[]) =>
       `有 ${count} 项没有负责人${count > titles.length ? '，如' : '：'}“${titles.join('”“')}”`,
     toTable: '去任务表',
+    twoTotals: (inText: string, total: string) =>
+      `会有两个合计：正文写的是${inText}，另加各项工作的经费后是${total}`,
+    annex: '附件将印成这样',
     conflicts: (count: number) => `还有 ${count} 处“同时修改”没有确定，确定后才能定稿`,
     decide: '去确定',
     internal: (count: number) => `还有 ${count} 条内部意见或建议没有处理，不影响定稿`,
@@ -107,6 +110,9 @@ export const lastLookWords = messages({
     unowned: (count, titles) =>
       `${plural(count, 'task')} without an owner${count > titles.length ? ', such as' : ':'} “${titles.join('”, “')}”`,
     toTable: 'Open the table',
+    twoTotals: (inText, total) =>
+      `The plan would have two totals: ${inText} in the text, and ${total} with the tasks’ costs on top`,
+    annex: 'The annex as it will print',
     conflicts: (count) => `${plural(count, 'conflicting edit')} must be decided first`,
     decide: 'Decide',
     internal: (count) =>

@@ -29,6 +29,7 @@ import { InsertMenu } from '../fieldEditor/FieldTools.tsx'
 import { FieldsPopoverHost } from '../fieldEditor/FieldsPopoverHost.tsx'
 import { useOwnerMenu } from '../ownerPicker/useOwnerMenu.ts'
 import { LazyTaskTable } from '../table/LazyTaskTable.tsx'
+import { PlanTotals } from '../totals/PlanTotals.tsx'
 import { suggestingWords } from './messages.ts'
 import { openPrivateCopy, type PrivateCopy } from './privateCopy.ts'
 import { SubmitSuggestionsDialog } from './SubmitSuggestionsDialog.tsx'
@@ -97,8 +98,17 @@ function CopyEditor({
           {maySuggest ? words.submit : words.view}
         </Button>
       </section>
-      <div className="plan-outline">
-        <Outline editor={editor} onGo={(block) => editor && goToBlock(editor, block, false)} />
+      <div className="plan-overview">
+        <div className="plan-outline">
+          <Outline editor={editor} onGo={(block) => editor && goToBlock(editor, block, false)} />
+        </div>
+        {editor !== null && !showsTable && (
+          <PlanTotals
+            editor={editor}
+            editable={maySuggest}
+            onGo={(block) => goToBlock(editor, block, false)}
+          />
+        )}
       </div>
       <main className="plan-main suggesting-text">
         <PlanEditor

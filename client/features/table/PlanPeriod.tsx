@@ -13,6 +13,7 @@ import { PopoverForm } from '../../ui/PopoverForm.tsx'
 import { optionsOf, SelectField } from '../../ui/Select.tsx'
 import type { GridContext } from './gridContext.ts'
 import { periodWords } from './periodMessages.ts'
+import './planPeriod.css'
 
 const MONTHS = Array.from({ length: 12 }, (_, index) => index + 1)
 /** The years on offer, from the one that is chosen. */
@@ -41,7 +42,7 @@ function PeriodForm({ editor, anchor, initial, onClose }: FormProps): ReactNode 
       {(['from', 'to'] as const).map((end) => {
         const [year, month] = [yearOf(range[end]), monthOf(range[end])]
         return (
-          <div key={end} className="task-period-end">
+          <div key={end} className="plan-period-end">
             <SelectField
               label={words[`${end}Year`]}
               options={optionsOf(
@@ -75,7 +76,7 @@ export function PlanPeriod({ editor, typed }: Pick<GridContext, 'editor' | 'type
   if (months === null && !mayChange) return null
   const initial = range ?? planRange(typed.plan, thisYear)
   return (
-    <div className="task-period">
+    <div className="plan-period">
       {months !== null && <span className="soft">{words.period}</span>}
       {mayChange ? (
         <Button

@@ -1,12 +1,14 @@
 import { useState } from 'react'
-import { ceilingOf, type Sum } from '#shared/plan/plan.ts'
+import type { Sum } from '#shared/plan/plan.ts'
 import { hasKeptBudgets } from '#shared/reading/budget/kept.ts'
+import { remainderOf, totalIncome } from '#shared/reading/budget/remainder.ts'
 import { sumsByCurrency } from '#shared/reading/reader/sums.ts'
 import { sumWords } from '#shared/reading/table/costRows.ts'
-import { excessOf, type TaskTable } from '#shared/reading/table/table.ts'
+import type { TaskTable } from '#shared/reading/table/table.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'
+import { FundsMeter } from './FundsMeter.tsx'
 import type { GridContext } from './gridContext.ts'
 import { moneyWords } from './moneyMessages.ts'
 import { sumText } from '../fieldEditor/readingText.ts'
@@ -42,9 +44,10 @@ type TableTotalProps = Pick<GridContext, 'journal' | 'editor' | 'typed'> & {
   onFindSums: (sums: readonly Sum[]) => boolean
 }
 
-/** The total against the stated budget, which can be typed here. */
+/** The total against the income and the stated budget, which can be typed here. */
 export function TableTotal({ journal, editor, typed, onFindSums }: TableTotalProps) {
   const words = useMessages(moneyWords)
+  const { list } = useMessages(readingWords)
   const [anchor, setAnchor] = useState<HTMLElement | null>(null)
   const table = taskTableOfState(typed)
   const { totals, stated } = table
@@ -55,13 +58,18 @@ export function TableTotal({ journal, editor, typed, onFindSums }: TableTotalPro
       ? []
       : (budget?.leftOut.filter(({ reason, isDecided }) => reason === 'overall' && !isDecided) ?? [])
   const prompt = offered.length > 0 ? words.confirmStated : words.setStated
-  const excess = excessOf(table)
-  const isOver = excess !== null && excess.value > 0
-  const over = table.combination === 'undecided' ? 'overAtLeast' : 'over'
+  const [income, remainder] = [totalIncome(table), remainderOf(table)]
+  const left = remainder && totals.length > 0 && (
+    <span className={remainder.state === 'left' ? 'soft' : 'text-bad strong'}>
+      {words[remainder.state](sumText(remainder.amount))}
+    </span>
+  )
   return (
-    <div className="task-total" data-over={isOver}>
+    <div className="task-total">
       <p role="status">
         <Planned table={table} />
+        {income.length > 0 && <span className="soft"> / {words.ofIncome(list(income.map(sumText)))}</span>}
+        {!stated && left && <> {left}</>}
         {stated && <span className="soft"> / {words.stated}</span>}
         {stated && !editor && <span className="soft">{sumText(stated)}</span>}
         {/* One button in both states, so that it keeps the focus when a budget is set or cleared. */}
@@ -77,18 +85,10 @@ export function TableTotal({ journal, editor, typed, onFindSums }: TableTotalPro
             {stated ? sumText(stated) : ''}
           </Button>
         )}{' '}
-        {excess && totals.length > 0 && (
-          <span className={isOver ? 'text-bad strong' : 'soft'}>
-            {words[isOver ? over : 'left'](sumText({ ...excess, value: Math.abs(excess.value) }))}
-          </span>
-        )}
+        {stated && left}
       </p>
       {hasKeptBudgets(typed.plan) && <small className="soft">{words.kept}</small>}
-      {excess && stated && (
-        <div className="task-meter">
-          <div style={{ width: `${Math.min(1, 1 + excess.value / ceilingOf(stated)) * 100}%` }} />
-        </div>
-      )}
+      {remainder && <FundsMeter remainder={remainder} />}
       {editor && anchor && (
         <StatedBudgetForm
           {...{ journal, editor, anchor }}

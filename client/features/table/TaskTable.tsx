@@ -1,7 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect, useMemo, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { withYearBudgets } from '#shared/reading/budget/kept.ts'
 import type { Grouping } from '#shared/reading/table/groups.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
@@ -14,16 +13,15 @@ import type { PlanSession } from '../../sync/planSession.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { useStage } from '../../sync/session/useStage.ts'
 import { useMemberNames } from '../../ui/useNames.ts'
-import { useFrozenCopy } from '../export/frozenCopy.ts'
-import { useKeptBudgets } from '../export/keptBudgets.ts'
 import { AddRowMenu } from './AddRowMenu.tsx'
 import { useCommands } from './commands/useCommands.tsx'
 import { type Cursor, dataColumns } from './cursor.ts'
 import { Grid } from './Grid.tsx'
 import { chainHandlers, type GridContext } from './gridContext.ts'
-import { gridKeys, onUndoKey } from './gridKeys.ts'
+import { gridKeys } from './gridKeys.ts'
+import { IncomeList } from './IncomeList.tsx'
 import { tableWords } from './messages.ts'
-import { MoneyQuestions } from './MoneyQuestions.tsx'
+import { NoTotalNote } from './NoTotalNote.tsx'
 import { OpenCount } from './OpenCount.tsx'
 import { PlanPeriod } from './PlanPeriod.tsx'
 import { useQuestions } from './review/useQuestions.tsx'
@@ -33,8 +31,10 @@ import { mergeNotes, useOpenComments, useRowNotes } from './rowNotes.ts'
 import { type KnownRows, taskTableOfState, useGroups } from './rows.ts'
 import { TableHead } from './TableHead.tsx'
 import { TableTotal } from './TableTotal.tsx'
+import { onUndoKey } from './undoKey.ts'
 import { useBulkEditing } from './useBulkEditing.tsx'
 import { type OpenCell, useCellEditing } from './useCellEditing.tsx'
+import { useFrozenReading } from './useFrozenReading.ts'
 import { useGridMouse, useHeld } from './useGridMouse.ts'
 import { useGroupThreads } from './useGroupThreads.ts'
 import { useNotices } from './useNotices.tsx'
@@ -141,7 +141,7 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
         <PlanPeriod {...grid} />
         <TableTotal {...grid} onFindSums={questions.goToSums} />
       </TableHead>
-      <MoneyQuestions {...grid} />
+      <NoTotalNote {...{ editor, typed, onGo }} />
       {isEmpty && (
         <div className="panel-empty">
           <p>{words.empty}</p>
@@ -170,6 +170,7 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
       )}
       {bulk.element}
       {editor && <AddRowMenu {...{ grid, all }} />}
+      <IncomeList {...{ typed, onGo }} />
       {questions.element}
       {rowActions.element}
       {commands.dialog}
@@ -178,17 +179,8 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
   )
 }
 
-/** The rows that were voted on, as the paper has them. A later version may read the same text differently. */
 function FrozenTasks({ round, live, ...props }: TasksProps & { round: Round }) {
-  const { copy } = useFrozenCopy(props.session, round)
-  const kept = useKeptBudgets(props.session)
-  // A text whose amounts were misread no longer gives its fingerprint, so it never counts as local.
-  const frozen = copy && (copy.isLocal || kept) ? copy.frozen : undefined
-  const typed = useMemo(
-    () => (frozen ? { ...live, plan: withYearBudgets(frozen, kept) } : live),
-    [live, frozen, kept],
-  )
-  return <Tasks {...props} isFrozen live={typed} />
+  return <Tasks {...props} isFrozen live={useFrozenReading(props.session, round, live)} />
 }
 
 /** 任务表: the plan's goals and items as rows. It stores nothing; each edit is written into the text. */

@@ -1,7 +1,5 @@
 /** The keys of the ARIA grid pattern and of a spreadsheet. An open cell keeps its keys to itself. */
-import type { Editor } from '@tiptap/core'
 import type { KeyboardEvent } from 'react'
-import { planStoreOf } from '../../editor/readings/planStore.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { isShortcut } from '../../lib/shortcuts.ts'
 import { controlsIn, type Cursor, cursorAt, elementAt, focusCell, isDataCell } from './cursor.ts'
@@ -76,17 +74,3 @@ export const gridKeys = (grid: GridContext, activate: Activate): GridHandlers =>
     if (handle(grid, activate, event)) event.preventDefault()
   },
 })
-
-/** Undo and redo, anywhere in the table. */
-export function onUndoKey(editor: Editor | null, event: KeyboardEvent): void {
-  const { currentTarget, target, nativeEvent } = event
-  const command = (['undo', 'redo'] as const).find((name) => isShortcut(nativeEvent, name))
-  // A popover's events arrive through a portal.
-  const isInside = target instanceof Node && currentTarget.contains(target)
-  if (editor === null || !isInside || command === undefined) return
-  event.preventDefault()
-  event.stopPropagation()
-  editor.commands[command]()
-  // The next key must find the rows as they are now.
-  planStoreOf(editor).flush()
-}

@@ -1,6 +1,6 @@
 import { messages } from '../../i18n/messages.ts'
 
-/** The plan's period above 任务表. */
+/** The plan's period above 任务表 and beside the text. */
 export const periodWords = messages({
   'zh-Hans': {
     period: '计划期间',

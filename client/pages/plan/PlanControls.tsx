@@ -24,6 +24,8 @@ import { handleBrowserPrint } from '../../features/export/print/printPlan.ts'
 import { FieldsPopoverHost } from '../../features/fieldEditor/FieldsPopoverHost.tsx'
 import { MonthHeadingPicker } from '../../features/months/MonthHeadingPicker.tsx'
 import { DraftsNote, VolatileDraftsWarning } from '../../features/status/DraftsNote.tsx'
+import { CostsSwitch } from '../../features/totals/CostsSwitch.tsx'
+import { PlanTotals } from '../../features/totals/PlanTotals.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { useShortcut } from '../../lib/useShortcut.ts'
@@ -127,7 +129,7 @@ export function Top({ screen }: Props) {
   )
 }
 
-/** The format bar, or a frozen text's one line of facts, and the outline. */
+/** The format bar, or a frozen text's one line of facts, the outline and the totals. */
 export function AboveText({ screen: { session, editor, editable, round, goTo } }: Props) {
   const { guest } = useMe()
   return (
@@ -144,8 +146,17 @@ export function AboveText({ screen: { session, editor, editable, round, goTo } }
           </div>
         )}
       </div>
-      <div className="plan-outline">
-        <Outline editor={editor} onGo={(block) => goTo(block, false)} />
+      <div className="plan-overview">
+        <div className="plan-outline">
+          <Outline editor={editor} onGo={(block) => goTo(block, false)} />
+        </div>
+        {editor !== null && (
+          <PlanTotals
+            {...{ editor, editable }}
+            frozen={round && { session, round }}
+            onGo={(block) => goTo(block, false)}
+          />
+        )}
       </div>
     </>
   )
@@ -168,6 +179,7 @@ export function TextTools({ screen }: Props) {
       <>
         {sectionButtons}
         {placement}
+        {screen.round === null && <CostsSwitch editor={editor} mayChange={false} />}
         {isOpenToComments && <CommentBubble editor={editor} commenting={commenting} />}
       </>
     )
@@ -185,6 +197,7 @@ export function TextTools({ screen }: Props) {
       <WritingTools editor={editor} />
       <TextAnswers editor={editor} />
       {placement}
+      <CostsSwitch editor={editor} mayChange />
       <MonthHeadingPicker editor={editor} />
       <UndoNotice editor={editor} />
       <ImageNotice editor={editor} />

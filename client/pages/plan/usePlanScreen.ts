@@ -14,6 +14,7 @@ import type { Commenting } from '../../editor/comments/commenting.ts'
 import { useCommenting } from '../../editor/comments/useCommenting.ts'
 import { ConflictMarkers } from '../../editor/conflictMarkers.ts'
 import { DraftNotes, useDraftNotes } from '../../editor/draftNotes.ts'
+import { BudgetFoot } from '../../editor/navigation/budgetFoot.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
 import { ListShortcuts } from '../../editor/commands/toggleList.ts'
@@ -155,6 +156,7 @@ export function usePlanScreen(
       commentExtension(commenting),
       ConflictMarkers,
       DraftNotes,
+      BudgetFoot,
       ...readNote.pasting,
     ],
     [commenting, ownerMenu, readNote.pasting],

@@ -1,11 +1,20 @@
 import type { Plan } from '#shared/plan/plan.ts'
+import { moneySummaryLines } from '#shared/reading/budget/incomeWords.ts'
 import { type Costs, totalBudget } from '#shared/reading/budget/total.ts'
 import { CORRECTION_WORDS } from '#shared/record/adoption/explainCorrections.ts'
 import { asSheetText } from './formulas.ts'
 import { type Adoption, ADOPTION_LABELS } from './adoption.ts'
 import { printable } from './characters.ts'
 import { LABELS } from './labels.ts'
-import { type ExportColumn, costRow, goalRow, itemRow, type SheetRow, withNumericAmount } from './rows.ts'
+import {
+  type ExportColumn,
+  costRow,
+  goalRow,
+  incomeRow,
+  itemRow,
+  type SheetRow,
+  withNumericAmount,
+} from './rows.ts'
 
 const COLUMNS: readonly ExportColumn[] = [
   'kind',
@@ -27,10 +36,10 @@ function field(value: string | number = ''): string {
 
 /**
  * Goals and monthly items as RFC 4180 CSV. Excel needs the BOM to detect UTF-8. The costs follow, and the
- * column of amounts adds up to the plan's total.
+ * column of amounts adds up to the plan's total. Any income comes last, with a line that says what is left.
  */
 export function writeCsv(plan: Plan, adoption?: Adoption): string {
-  const { lang, goals, monthly } = plan
+  const { lang, goals, monthly, income } = plan
   const { costs: own, combination } = totalBudget(plan)
   const costs: Costs = combination === 'included' ? new Map() : own
   const others = plan.costs ?? []
@@ -39,6 +48,9 @@ export function writeCsv(plan: Plan, adoption?: Adoption): string {
     ...goals.map((goal) => withNumericAmount(goalRow(goal, plan, costs), lang)),
     ...monthly.map((item) => withNumericAmount(itemRow(item, plan, costs), lang)),
     ...others.map((cost) => withNumericAmount(costRow(cost, lang, combination !== 'undecided'), lang)),
+    ...(income
+      ? [...income.map((one) => incomeRow(one, lang)), { kind: moneySummaryLines(plan, lang)[0] ?? '' }]
+      : []),
   ]
   const adopted = adoption?.isVoid ? { ...adoption, date: CORRECTION_WORDS[lang].void } : adoption
   const lines = rows.map((row, index) => {
@@ -49,6 +61,7 @@ export function writeCsv(plan: Plan, adoption?: Adoption): string {
       ...(extra ? [extra.date, extra.code] : []),
       row.title,
       row.currency,
+      ...(income ? [row.income] : []),
     ]
     return `${values.map((value) => field(value)).join(',')}\r\n`
   })

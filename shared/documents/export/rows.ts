@@ -1,5 +1,6 @@
 import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { ceilingOf, type Goal, type MonthlyItem, type Plan, type Sum } from '#shared/plan/plan.ts'
+import { countedIncome } from '#shared/reading/budget/remainder.ts'
 import { budgetWords, type Costs, type BudgetEntry } from '#shared/reading/budget/total.ts'
 import { keptFigureNote } from '#shared/reading/budget/words.ts'
 import {
@@ -116,6 +117,14 @@ export function costRow(cost: Sum, lang: Plan['lang'], isCounted = true): SheetR
   if (!isCounted) return { ...named, amount: sumWords(cost), notes: LABELS[lang].doubtful }
   const { unit } = amount
   return { ...named, amount: ceilingOf(amount), unit, currency: unit, notes: costNote(cost, lang) }
+}
+
+/** Its figure has a column of its own, so that it is never added to the spending. */
+export function incomeRow(sum: Sum, lang: Plan['lang']): SheetRow {
+  const { title } = sum
+  const { value, unit } = countedIncome(sum)
+  const kind = LABELS[lang].columns.income
+  return { kind, text: title, title, income: value, unit, currency: unit, notes: costNote(sum, lang) }
 }
 
 /** Puts the text's own words (6月底, 第二季度) in place of their reading, unless the column of times has them. */

@@ -146,7 +146,8 @@ export function taskSheet(rendered: RenderedPlan, group: SheetGrouping = 'none')
   const grouped = groupLines(table, group, annex)
   const parts = group === 'none' ? grouped : grouped.filter(({ isSum }) => isSum)
   const lines = [...grouped, ...closingSumLines(table, plan, parts)]
-  const amounts = [...table.totals, ...table.costs.map(({ amount }) => amount), table.stated ?? []].flat()
+  const sums = [...table.costs, ...table.income].map(({ amount }) => amount)
+  const amounts = [...table.totals, ...sums, table.stated ?? []].flat()
   const [currency, second] = sumsByCurrency(amounts)
   const columns = COLUMNS.filter(
     (column) =>
@@ -162,7 +163,7 @@ export function taskSheet(rendered: RenderedPlan, group: SheetGrouping = 'none')
   }
   return {
     name: MATERIAL_NAMES[lang].tasks,
-    count: table.rows.length + table.costs.length,
+    count: table.rows.length + sums.length,
     columns: columns.map((column) => headings[column]),
     widths: widthsOf(columns, [headings, ...lines], LANDSCAPE),
     portraitWidths: widthsOf(columns, [headings, ...lines], PORTRAIT),

@@ -1,13 +1,15 @@
-/** The lines of the 任务分解表 that hold sums: its costs, its total, and what is left of the stated budget. */
+/** The lines of the 任务分解表 that hold sums: its costs, its total, its income, and what is left. */
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
+import { countedIncome, remainderOf, totalIncome } from '#shared/reading/budget/remainder.ts'
 import { uncountedSums, wrongTotals } from '#shared/reading/budget/total.ts'
 import { noteLine, PRINTED_SUMS } from '#shared/reading/budget/words.ts'
 import { sumsByCurrency } from '#shared/reading/reader/sums.ts'
 import { currencyKey } from '#shared/reading/reader/values.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
 import { boundNote, costNote, PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
-import { excessOf, type TaskTable } from '#shared/reading/table/table.ts'
+import type { TaskTable } from '#shared/reading/table/table.ts'
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'
+import { LABELS } from './labels.ts'
 import { TASK_WORDS } from './taskWords.ts'
 
 export const COLUMNS = ['number', 'title', 'target', 'time', 'owners', 'budget', 'currency', 'notes'] as const
@@ -32,7 +34,7 @@ export function sumLines(
   name: string,
   sums: readonly Amount[],
   parts: readonly TaskSheetLine[],
-  { totals, costs }: TaskTable,
+  { totals, costs, income }: TaskTable,
 ): TaskSheetLine[] {
   const lines = sums.map((amount): TaskSheetLine => ({
     isSum: true,
@@ -40,7 +42,7 @@ export function sumLines(
     currency: amount.unit,
   }))
   const [first = { isSum: true }, ...others] = lines
-  if (sumsByCurrency([...totals, ...costs.map(({ amount }) => amount)]).length <= 1)
+  if (sumsByCurrency([...totals, ...[...costs, ...income].map(({ amount }) => amount)]).length <= 1)
     return [{ ...first, number: name, terms: { plus: parts } }]
   for (const line of lines) line.terms = { plus: parts.filter((part) => isIn(part, String(line.currency))) }
   return [{ ...first, number: name }, ...others]
@@ -87,23 +89,42 @@ function partLines(
   return { lines, terms: sumsIn(lines) }
 }
 
-function statedLines(table: TaskTable, total: readonly TaskSheetLine[]): TaskSheetLine[] {
-  const { lang, stated, combination } = table
-  if (stated === null) return []
+/** The income as a group. Its lines have no numbers, because they are no part of the total. */
+function incomeLines(table: TaskTable): TaskSheetLine[] {
+  const { lang, income } = table
+  if (income.length === 0) return []
+  const lines = income.map((sum): TaskSheetLine => ({
+    title: sum.title,
+    budget: countedIncome(sum).value,
+    currency: sum.amount.unit,
+    notes: costNote(sum, lang),
+  }))
+  const name = withCount(LABELS[lang].columns.income, income.length, lang)
+  return [...sumLines(name, totalIncome(table), lines, table), ...lines]
+}
+
+/** The income, the stated budget, and what is left after the `total`. */
+function fundsLines(table: TaskTable, total: readonly TaskSheetLine[]): TaskSheetLine[] {
+  const { lang, stated } = table
   const words = TASK_WORDS[lang]
-  const figure = { isSum: true, currency: stated.unit }
-  const budget = {
-    ...figure,
+  const income = incomeLines(table)
+  const budget = (stated ? [stated] : []).map((amount): TaskSheetLine => ({
+    isSum: true,
     number: words.stated,
-    budget: ceilingOf(stated),
-    notes: boundNote(stated, lang),
-  }
-  const excess = excessOf(table)?.value
-  if (excess === undefined) return [budget]
-  if (combination === 'undecided')
-    return [budget, { ...figure, number: words.over, budget: excess, notes: words.atLeast }]
-  const [number, plus, minus] = excess > 0 ? [words.over, total, [budget]] : [words.left, [budget], total]
-  return [budget, { ...figure, number, budget: Math.abs(excess), terms: { plus, minus } }]
+    budget: ceilingOf(amount),
+    currency: amount.unit,
+    notes: boundNote(amount, lang),
+  }))
+  const remainder = remainderOf(table)
+  if (remainder === null) return [...income, ...budget]
+  const { of, state, amount } = remainder
+  const funds = of === 'stated' ? budget : sumsIn(income)
+  const rest = {
+    left: { number: words.left, terms: { plus: funds, minus: total } },
+    over: { number: words.over, terms: { plus: total, minus: funds } },
+    atLeastOver: { number: words.over, notes: words.atLeast },
+  }[state]
+  return [...income, ...budget, { isSum: true, budget: amount.value, currency: amount.unit, ...rest }]
 }
 
 /** All that follows the entries. `parts` add up to their sum: the groups' headings, or else the rows. */
@@ -128,7 +149,7 @@ export function closingSumLines(
     ]
       .filter(Boolean)
       .join(words.separator)
-  return [...lines, ...total, ...statedLines(table, total)]
+  return [...lines, ...total, ...fundsLines(table, total)]
 }
 
 /** Names the first few sums that the total lacks, and the totals of the text that do not add up. */

@@ -10,7 +10,8 @@ import writeExcelFile, {
 import type { Plan } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import { type BudgetEntry, totalBudget, uncountedSums } from '#shared/reading/budget/total.ts'
-import { budgetSummaryLines, keptLines, PRINTED_SUMS } from '#shared/reading/budget/words.ts'
+import { moneySummaryLines } from '#shared/reading/budget/incomeWords.ts'
+import { keptLines, PRINTED_SUMS } from '#shared/reading/budget/words.ts'
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { type Adoption, adoptionLines } from './adoption.ts'
 import { columnWidth, printable, textWidth } from './characters.ts'
@@ -19,6 +20,7 @@ import {
   type ExportColumn,
   costRow,
   goalRow,
+  incomeRow,
   itemRow,
   type SheetRow,
   withNumericAmount,
@@ -55,6 +57,7 @@ const ITEM_COLUMNS: readonly ExportColumn[] = [
 ]
 
 const COST_COLUMNS: readonly ExportColumn[] = ['text', 'amount', 'currency', 'notes']
+const INCOME_COLUMNS: readonly ExportColumn[] = ['text', 'income', 'currency', 'notes']
 
 /** The width in characters beyond which a column's text wraps. */
 const MAX_WIDTHS: Partial<Record<ExportColumn, number>> = { text: 38, title: 28, notes: 20 }
@@ -93,7 +96,7 @@ function rowCells(values: readonly (string | number | undefined)[], widths: read
 const asHeader = (cells: CellObject[]): CellObject[] =>
   cells.map((header) => ({ ...header, ...HEADER_STYLE }))
 
-/** A workbook with one sheet of monthly items and one of goals, then one of any costs, then any further `tables`. */
+/** A workbook with one sheet of monthly items and one of goals, then one each of any costs and income, then any further `tables`. */
 export async function writeXlsx(
   plan: Plan,
   adoption?: Adoption,
@@ -105,7 +108,7 @@ export async function writeXlsx(
   const budget = totalBudget(plan)
   // The last notes are those of the sums without a row.
   const unnamed = Math.max(0, uncountedSums(plan).length - PRINTED_SUMS)
-  const totalLines = budgetSummaryLines(budget, lang).slice(0, 1 + budget.notes.length - unnamed)
+  const totalLines = moneySummaryLines(plan, lang, budget).slice(0, 1 + budget.notes.length - unnamed)
   // An empty row keeps the notes out of sorting and filtering.
   const note = [
     [...totalLines, ...keptLines(plan)],
@@ -145,6 +148,10 @@ export async function writeXlsx(
     const rows = plan.costs.map((cost) => costRow(cost, lang))
     const place = itemRows.length + goalRows.length === 0 ? 0 : sheets.length
     sheets.splice(place, 0, sheet(TABLE_WORDS[lang].costs, COST_COLUMNS, rows))
+  }
+  if (plan.income) {
+    const rows = plan.income.map((one) => incomeRow(one, lang))
+    sheets.push(sheet(labels.columns.income, INCOME_COLUMNS, rows))
   }
   return writeWorkbook([...sheets, ...tables.map(tableSheet)], lang)
 }

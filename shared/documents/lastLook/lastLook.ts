@@ -3,6 +3,7 @@ import type * as Y from 'yjs'
 import type { Finding, FindingKind } from '#shared/plan/check/check.ts'
 import { maskedYearIn } from '#shared/plan/check/maskedYear.ts'
 import { checkText } from '#shared/questions/checkText.ts'
+import { type TwoTotals, twoTotalsOf } from '#shared/questions/combination.ts'
 import {
   listPlaces,
   type Overspending,
@@ -34,6 +35,7 @@ import { unsaidCorrections } from './unsaidCorrections.ts'
 
 export type TextReview = {
   overspending: Overspending | null
+  twoTotals: TwoTotals | null
   /** Those that the task table asks. */
   questions: readonly Question[]
   /** The rows of the task table that have no owner. */
@@ -93,7 +95,7 @@ export function reviewText(doc: Y.Doc, meetingDate: string, members: readonly st
   const stored = blocksOfDoc(doc)
   const { blocks } = stored
   // The frozen plan's offsets are in the whole text, and the checks need them in the block.
-  const { plan, front, contradictions, findings: checked, proofs } = checkText(stored, doc, members)
+  const { reading, plan, front, contradictions, findings: checked, proofs } = checkText(stored, doc, members)
   const table = taskTableOf(plan, withoutStruck(blocks))
   const places = placesToCheck({ plan, blocks, front }, [...contradictions, ...checked], proofs, table)
   // The annex prints corrections, so there only a sentence can disagree with one.
@@ -108,6 +110,7 @@ export function reviewText(doc: Y.Doc, meetingDate: string, members: readonly st
   const isElsewhere = ({ block }: Pick<ProofPlace, 'block'>): boolean => block !== signingDate?.block
   return {
     overspending: front.summary ? null : places.overspending,
+    twoTotals: front.summary ? null : twoTotalsOf(reading),
     questions: places.questions,
     unowned: front.summary ? [] : table.rows.filter(({ entry }) => entry.owners.length === 0),
     unsettled: openWarnings(doc).flatMap((warning) => placeOfWarning(warning, blocks) ?? []),

@@ -67,6 +67,16 @@ export const uncountedSums = ({ budget }: Plan): Sum[] =>
 export const wrongTotals = ({ budget }: Plan): TotalSum[] =>
   [...(budget?.subtotals ?? []), budget?.stated].flatMap((one) => (one?.parts ? one : []))
 
+/** The sums that are left out without the author's word, and the totals that their costs do not add up to. */
+export const undecidedSums = (plan: Plan): Sum[] => [
+  ...(plan.budget?.leftOut.filter(({ isDecided }) => !isDecided) ?? []),
+  ...wrongTotals(plan),
+]
+
+/** The number of things about money that the author has yet to decide. */
+export const countUndecided = (plan: Plan, combination: Combination): number =>
+  undecidedSums(plan).length + Number(combination === 'undecided')
+
 export function totalBudget(plan: Plan): BudgetTotal & EntryBudgets & { combination: Combination } {
   const entries = entryBudgets(plan)
   const combination = combinationOf(plan, [...entries.costs.values()])

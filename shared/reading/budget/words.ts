@@ -103,6 +103,8 @@ function totalLine({ sums, otherCosts }: BudgetTotal, lang: Plan['lang']): strin
   return say.total(combination === 'undecided' ? [] : totals) + parts
 }
 
+export const noTotalLine = (lang: Plan['lang']): string => WORDS[lang].total([])
+
 /** The total, then a line for each of its notes. Empty for a plan without budgets. */
 export function budgetSummaryLines(budget: BudgetTotal, lang: Plan['lang']): string[] {
   if (budget.sums.length + budget.notes.length === 0) return []

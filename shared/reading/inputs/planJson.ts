@@ -52,6 +52,8 @@ export const PlanFile = z.strictObject({
   files: z.array(EmbeddedFile).default([]),
   /** The typed plan, for other programs. An import reads it afresh from the body. */
   plan: z.unknown().optional(),
+  /** The `income`, `spending` and what is `left`, if the plan has income. An import ignores them. */
+  money: z.unknown().optional(),
   /** An adopted plan's `meeting`, `date` and `code`. An import is a new draft and ignores them. */
   adoption: z.unknown().optional(),
 })

@@ -1,5 +1,7 @@
 import type { Front } from '#shared/plan/blocks/block.ts'
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
+import { incomeNote } from '../budget/incomeWords.ts'
+import { totalIncome } from '../budget/remainder.ts'
 import { uncountedSums } from '../budget/total.ts'
 import { showSums } from '../budget/words.ts'
 import { balanceKindOf, sumsByCurrency } from '../reader/sums.ts'
@@ -23,7 +25,8 @@ import { taskGrid } from './taskGrid.ts'
 type SumRow = { name: string; amount: Amount; note: string }
 
 /** The text already lists the costs, so they get one line here. Without it, an empty column would say that there are none. */
-function sumRows({ rows, totals, costs, combination, lang }: TaskTable, plan: Plan): SumRow[] {
+function sumRows(table: TaskTable, plan: Plan): SumRow[] {
+  const { rows, totals, costs, combination, lang } = table
   const words = PRINTED_WORDS[lang]
   const [uncounted, stated] = [uncountedSums(plan).length, plan.budget?.stated?.amount]
   const entries = sumsByCurrency(rows.flatMap(({ cost }) => cost ?? []))
@@ -36,11 +39,20 @@ function sumRows({ rows, totals, costs, combination, lang }: TaskTable, plan: Pl
         .filter(Boolean)
         .join(words.separator),
     }))
-  const notes = uncounted > 0 ? [words.uncounted(uncounted)] : []
-  if (entries.length === 0)
-    return others.length > 0
-      ? named(words.total, others, [words.allInText, ...notes])
-      : named(words.statedInText, stated ? [stated] : [])
+  const income = [incomeNote(table, lang)].filter(Boolean)
+  const notes = [...(uncounted > 0 ? [words.uncounted(uncounted)] : []), ...income]
+  if (entries.length === 0) {
+    if (others.length > 0) return named(words.total, others, [words.allInText, ...notes])
+    if (stated) return named(words.statedInText, [stated], income)
+    // Income is a note beside the total, so it needs one even if nothing is spent.
+    const nothing = totalIncome(table).map(({ unit }): Amount => ({
+      comparator: '=',
+      value: 0,
+      valueMax: null,
+      unit,
+    }))
+    return named(words.total, nothing, notes)
+  }
   return combination === 'added'
     ? [...named(words.costsInText, others), ...named(words.total, totals, notes)]
     : named(words.subtotal, entries, [words[combination](showSums(others, lang)), ...notes])

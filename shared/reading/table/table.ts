@@ -1,15 +1,14 @@
 /** The task table (任务表): a plan's goals and items as rows. The screen and the paper both show this. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { type Amount, ceilingOf, type Plan, type Section, type Sum } from '#shared/plan/plan.ts'
-import { sum } from '#shared/plan/lib/sum.ts'
+import type { Amount, Plan, Section } from '#shared/plan/plan.ts'
 import { type TermMonth, termOf } from '#shared/plan/calendar/term.ts'
 import type { CostedPlan } from '../budget/kept.ts'
 import { TOTAL_UPGRADES } from '#shared/upgrade/statedTotal/steps.ts'
 import { upgrade } from '#shared/upgrade/step.ts'
-import type { Combination } from '../budget/schema.ts'
-import { type BudgetEntry, type LeftOutReason, totalBudget, wrongTotals } from '../budget/total.ts'
-import { currencyKey, isAllYear } from '../reader/values.ts'
+import { moneyOfPlan, type PlanMoney } from '../budget/remainder.ts'
+import { type BudgetEntry, type LeftOutReason, totalBudget } from '../budget/total.ts'
+import { isAllYear } from '../reader/values.ts'
 import type { EntryKind } from '../reader/entries.ts'
 import { type Cells, cellsOf } from './cells.ts'
 
@@ -38,20 +37,12 @@ export type TaskRow = {
 /** What decides a row's title in a compact annex. */
 export type TitledRow = Pick<TaskRow, 'entry' | 'cells' | 'cost' | 'leftOut'>
 
-export type TaskTable = {
+export type TaskTable = PlanMoney & {
   lang: Plan['lang']
   period: Plan['period']
   term: TermMonth[]
   /** In text order. A review of past work has none. */
   rows: TaskRow[]
-  /** One for each currency. Each row counts once. */
-  totals: Amount[]
-  stated: Amount | null
-  /** The plan's costs, which are no entries. */
-  costs: readonly Sum[]
-  combination: Combination
-  /** The number of things about money that the author has yet to decide. Until then there is no remainder. */
-  undecided: number
 }
 
 const SPAN_ENDS = { 'first-half': 6, 'second-half': 12, 'year-end': 12 } as const
@@ -79,16 +70,6 @@ function cachedCells(entry: BudgetEntry, lang: Plan['lang'], text: string | unde
   cellCache.set(entry, { lang, text, cells })
   return cells
 }
-
-/** The sums that are left out without the author's word, and the totals that their costs do not add up to. */
-export const undecidedSums = (plan: Plan): Sum[] => [
-  ...(plan.budget?.leftOut.filter(({ isDecided }) => !isDecided) ?? []),
-  ...wrongTotals(plan),
-]
-
-/** The number of things about money that the author has yet to decide. */
-export const countUndecided = (plan: Plan, combination: Combination): number =>
-  undecidedSums(plan).length + Number(combination === 'undecided')
 
 type EntryRow = Pick<TaskRow, 'block' | 'kind' | 'index' | 'entry' | 'cells'>
 
@@ -122,7 +103,8 @@ export const entryRowsOf = (plan: Plan, blocks: readonly TableBlock[]): EntryRow
 export function taskTableOf(plan: CostedPlan, blocks: readonly TableBlock[]): TaskTable {
   const { lang, period } = plan
   const term = termOf(period, plan.monthly)
-  const { sums, costs, leftOut, combination } = totalBudget(plan)
+  const budget = totalBudget(plan)
+  const { costs, leftOut } = budget
   const sections = new Map(plan.sections.map((one) => [one.block, one]))
   const rowsOf = rowsByBlock(plan)
   const isFirst = listedOnce(plan)
@@ -143,33 +125,14 @@ export function taskTableOf(plan: CostedPlan, blocks: readonly TableBlock[]): Ta
         section: section ?? null,
       })
   }
-  const total = { plan, blocks: blocks.filter(listedOnce(plan)), stated: plan.budget?.stated?.amount ?? null }
+  const money = moneyOfPlan(plan, budget)
+  const total = { plan, blocks: blocks.filter(listedOnce(plan)), stated: money.stated }
   return {
     lang,
     period,
     term,
     rows,
-    totals: sums.map(({ total }) => total),
+    ...money,
     stated: plan.keptTotal === undefined ? upgrade(TOTAL_UPGRADES, total).stated : plan.keptTotal,
-    costs: plan.costs ?? [],
-    combination,
-    undecided: countUndecided(plan, combination),
   }
-}
-
-/**
- * What the rows come to beyond the stated budget; negative if there is room. Null if the two cannot be compared, or if
- * a sum that is still undecided might fill that room.
- */
-export function excessOf({ totals, stated, undecided, costs, combination }: TaskTable): Amount | null {
-  const apart = combination === 'undecided' ? costs.map(({ amount }) => amount) : []
-  if (
-    stated === null ||
-    [...totals, ...apart].some(({ unit }) => currencyKey(unit) !== currencyKey(stated.unit))
-  )
-    return null
-  // Whatever the answer, the total is at least the larger of the entries and the costs.
-  const least = Math.max(sum(totals.map(ceilingOf)), sum(apart.map(ceilingOf)))
-  const value = sum([least, -ceilingOf(stated)])
-  return value <= 0 && undecided > 0 ? null : { comparator: '=', value, valueMax: null, unit: stated.unit }
 }

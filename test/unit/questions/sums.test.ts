@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { answersTo, openQuestions } from '#shared/questions/questions.ts'
-import { withoutRepeats } from '#shared/questions/combination.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { applyToText } from '#shared/writing/change/change.ts'
 import { readText } from '#shared/writing/write.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { parseMoney } from '#shared/reading/reader/values/money.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
+import type { Operation } from '#shared/writing/operations.ts'
 import { costsIn, linesIn, planOf, rowsIn, written } from '../../harness/operations.ts'
 
 const isChinese = (text: string): boolean => /\p{Script=Han}/u.test(text)
@@ -14,6 +14,12 @@ const inMay = (body: string): ReadText =>
   planOf(isChinese(body) ? `## 月度安排\n5月：${body}` : `## Schedule\nMay: ${body}`)
 const inBudget = (body: string): ReadText => planOf(`## ${isChinese(body) ? '经费预算' : 'Budget'}\n${body}`)
 const totalOf = ({ plan }: ReadText): number | undefined => totalBudget(plan).sums[0]?.total.value
+
+/** Says that these costs repeat the budgets of rows, and that the others are added. */
+const withoutRepeats = (repeats: readonly Sum[]): Operation[] => [
+  ...repeats.map((sum): Operation => ({ type: 'sum', sum, as: 'subtotal' })),
+  { type: 'costsInclude', entries: false },
+]
 
 /** Gives the first question its answer of this name. */
 function answered(text: ReadText, name: string): ReadText {

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { type Grouping, groupRows } from '#shared/reading/table/groups.ts'
-import { excessOf, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
+import { remainderOf } from '#shared/reading/budget/remainder.ts'
+import { type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
 import { groupName } from '#shared/reading/table/words.ts'
 import { testId } from '../../harness/ids.ts'
 
@@ -181,11 +182,11 @@ const withTotal = (line: string, budget = '4000元'): TaskTable =>
 
 describe('the stated budget', () => {
   it.each([
-    ['全年总预算3万元。', '4000元', -26_000],
-    ['经费合计3500元。', '4000元', 500],
-    ['全年总预算5000元。', '4000—6000元', 1000],
-  ])('%s is compared with %s', (line, budget, excess) => {
-    expect(excessOf(withTotal(line, budget))?.value).toBe(excess)
+    ['全年总预算3万元。', '4000元', 'left', 26_000],
+    ['经费合计3500元。', '4000元', 'over', 500],
+    ['全年总预算5000元。', '4000—6000元', 'over', 1000],
+  ])('%s is compared with %s', (line, budget, state, value) => {
+    expect(remainderOf(withTotal(line, budget))).toMatchObject({ state, amount: { value } })
   })
 
   it.each([
@@ -217,7 +218,7 @@ describe('the stated budget', () => {
   })
 
   it('is not compared if the text gives two, or the rows have another currency', () => {
-    expect(excessOf(withTotal('总预算3万元。年度预算2万元。'))).toBeNull()
-    expect(excessOf(withTotal('全年总预算3万元。', '500美元'))).toBeNull()
+    expect(remainderOf(withTotal('总预算3万元。年度预算2万元。'))).toBeNull()
+    expect(remainderOf(withTotal('全年总预算3万元。', '500美元'))).toBeNull()
   })
 })

@@ -1,7 +1,7 @@
 /** The writer's operations on costs, sums and the total budget. */
 import { describe, expect, test } from 'vitest'
 import type { Sum } from '#shared/plan/plan.ts'
-import { undecidedSums } from '#shared/reading/table/table.ts'
+import { undecidedSums } from '#shared/reading/budget/total.ts'
 import type { ChangedWords } from '#shared/writing/fields/rewrite.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'

@@ -68,7 +68,6 @@ export function useQuestions(
   const focusKey = (key: string): boolean => focusRow(gridLinesOf(groups).find(({ row }) => row?.key === key))
   const focusQuestion = (question: Question | undefined): boolean => {
     if (question === undefined) return false
-    if (question.kind === 'combination') return focusHead(MONEY_ANSWER)
     if (question.row !== null) return focusKey(question.row)
     const key = questionKey(question)
     return focusListed(listedLines(typed).findIndex((line) => line.questions.some((one) => one.key === key)))

@@ -1,9 +1,8 @@
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
 import type { BudgetTotal } from '#shared/reading/budget/schema.ts'
-import { type BudgetEntry, totalBudget } from '#shared/reading/budget/total.ts'
+import { type BudgetEntry, countUndecided, totalBudget } from '#shared/reading/budget/total.ts'
 import { countLeftOut } from '#shared/reading/budget/words.ts'
 import { currencyKey } from '#shared/reading/reader/values.ts'
-import { countUndecided } from '#shared/reading/table/table.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
 
 /**

@@ -1,0 +1,101 @@
+/** Income and what is left, on paper and in files. */
+import { decodeUtf8 } from 'lib0/string'
+import readExcelFile from 'read-excel-file/node'
+import { expect, test } from 'vitest'
+import type * as Y from 'yjs'
+import { moneyOfPlan, remainderOf } from '#shared/reading/budget/remainder.ts'
+import type { Combination } from '#shared/reading/budget/schema.ts'
+import { readPlanJson } from '#shared/reading/inputs/planJson.ts'
+import { renderPlan } from '#shared/reading/paper/render.ts'
+import { renderedText } from '#shared/reading/render/walk.ts'
+import { asIncome, costedDoc } from '../../fixtures/costedPlan.ts'
+import { exportDoc, importDoc, zipEntry } from '../../harness/exporting.ts'
+
+const withIncome = (combination: Combination, income = '20000元', ...lines: string[]): Y.Doc =>
+  asIncome(costedDoc(combination, ...lines, '三、经费来源', `上级补助${income}。`))
+
+test.each([
+  ['added', '20000元', [], ['income', 'left', 2000]],
+  ['included', '20000元', [], ['income', 'left', 5000]],
+  ['added', '10000元', [], ['income', 'over', 8000]],
+  ['undecided', '10000元', [], ['income', 'atLeastOver', 5000]],
+  ['added', '19000—25000元', [], ['income', 'left', 1000]],
+  ['added', '20000元', ['全年总预算30000元。'], ['stated', 'left', 12_000]],
+  ['undecided', '20000元', [], null],
+  ['added', '9000美元', [], null],
+] as const)(
+  '[R14] what is left with costs that are %s, an income of %s and %j',
+  (how, income, lines, left) => {
+    const { plan } = renderPlan(withIncome(how, income, ...lines))
+    const remainder = remainderOf(moneyOfPlan(plan))
+    expect(plan.income).toHaveLength(1)
+    expect(remainder && [remainder.of, remainder.state, remainder.amount.value]).toEqual(left)
+  },
+)
+
+const lastRow = (doc: Y.Doc): string | undefined =>
+  renderPlan(doc)
+    .document.blocks.findLast((block) => block.type === 'table')
+    ?.rows.at(-1)
+    ?.map(({ blocks }) => renderedText(blocks))
+    .join('|')
+
+test('[R14] the annex has the income and what is left beside its total, and an import adds no row', async () => {
+  const doc = withIncome('added')
+  expect(lastRow(doc)).toBe('合计|18,000|收入20000元；尚余2000元')
+  expect(lastRow(withIncome('added', '5000元', '全年总预算30000元。'))).toBe(
+    '合计|18,000|收入5000元；总预算30000元，尚余12000元',
+  )
+  const unspent = importDoc('2027年工作计划\n一、月度安排\n三月份：\n1、春游\n二、经费来源\n上级补助500元。')
+  expect(lastRow(asIncome(unspent))).toBe('合计|0|收入500元；尚余500元')
+  const { plan } = renderPlan(importDoc((await exportDoc(doc, 'md')).bytes))
+  expect(plan.monthly.map(({ title }) => title)).toEqual(['春游'])
+})
+
+async function rowsOfLastSheet(bytes: Uint8Array): Promise<unknown[][]> {
+  const rows = (await readExcelFile(Buffer.from(bytes))).at(-1)?.data ?? []
+  return rows.map((row) => row.filter((value) => value !== null)).filter(({ length }) => length > 0)
+}
+
+test('[R14] the 任务分解表 lists the income below its total, and works out what is left', async () => {
+  const { bytes } = await exportDoc(withIncome('added'), 'xlsx', { report: 'tasks' })
+  expect((await rowsOfLastSheet(bytes)).slice(-4)).toEqual([
+    ['合计（3项）', 18_000],
+    ['收入（1项）', 20_000],
+    ['上级补助', 20_000],
+    ['尚余', 2000],
+  ])
+  expect(zipEntry(bytes, 'xl/worksheets/sheet1.xml')).toContain('<f>E8-E7<')
+})
+
+test('[R14] the workbook and the CSV keep income out of the column of spending', async () => {
+  const doc = withIncome('added')
+  const summary = '所列经费合计：18000元（目标和工作3000元，其他经费15000元）；收入20000元；尚余2000元'
+  expect(await rowsOfLastSheet((await exportDoc(doc, 'xlsx')).bytes)).toEqual([
+    ['内容', '收入', '币种', '备注'],
+    ['上级补助', 20_000, '元'],
+    [summary],
+  ])
+  const lines = decodeUtf8((await exportDoc(doc, 'csv')).bytes)
+    .trim()
+    .split('\r\n')
+    .map((line) => line.split(','))
+  expect(lines.slice(1).map((cells) => `${cells[7]}|${cells.at(-1)}`)).toEqual([
+    '3000|',
+    '12000|',
+    '3000|',
+    '|20000',
+    '|',
+  ])
+  expect(lines.at(-1)?.[0]).toBe(`"${summary}"`)
+})
+
+test('[R14] the JSON has the three sums only if there is income, and can be imported', async () => {
+  const json = async (doc: Y.Doc): Promise<string> => decodeUtf8((await exportDoc(doc, 'json')).bytes)
+  const text = await json(withIncome('added', '10000元'))
+  expect(JSON.parse(text)).toMatchObject({
+    money: { income: [{ value: 10_000 }], spending: [{ value: 18_000 }], left: { value: -8000 } },
+  })
+  expect(readPlanJson(text).ok).toBe(true)
+  expect(JSON.parse(await json(costedDoc('added')))).not.toHaveProperty('money')
+})
