@@ -17,7 +17,8 @@ test('24 controls surround a draft, the header and next step stay on every tab, 
   await expect
     .poll(() => shell.stageBar.root.getByRole('button').allInnerTexts())
     .toEqual(['提交表决', '会议模式', '征求意见'])
-  await expect.poll(() => shell.controlNames()).toHaveLength(23)
+  await expect.poll(() => shell.controlNames()).toHaveLength(24)
+  await plan.totals.button('修改计划期间').waitFor()
   await expect.poll(() => panel.root.isVisible()).toBe(false)
   await plan.table.openPanel()
   await plan.table.row('教工书画展').root.waitFor()

@@ -90,8 +90,9 @@ test('[R14] the workbook and the CSV keep income out of the column of spending',
   expect(lines.at(-1)?.[0]).toBe(`"${summary}"`)
 })
 
+const json = async (doc: Y.Doc): Promise<string> => decodeUtf8((await exportDoc(doc, 'json')).bytes)
+
 test('[R14] the JSON has the three sums only if there is income, and can be imported', async () => {
-  const json = async (doc: Y.Doc): Promise<string> => decodeUtf8((await exportDoc(doc, 'json')).bytes)
   const text = await json(withIncome('added', '10000元'))
   expect(JSON.parse(text)).toMatchObject({
     money: { income: [{ value: 10_000 }], spending: [{ value: 18_000 }], left: { value: -8000 } },
