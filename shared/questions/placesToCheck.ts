@@ -6,7 +6,7 @@ import type { Amount } from '#shared/plan/plan.ts'
 import { isRightAsRead } from '#shared/plan/decisions/parts.ts'
 import type { ProofFinding } from '#shared/reading/proofreading/finding.ts'
 import { withoutStruck } from '#shared/reading/reader/text.ts'
-import { remainderOf } from '#shared/reading/budget/remainder.ts'
+import { whatIsLeft } from '#shared/reading/budget/remainder.ts'
 import { type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
 import type { Question, ReadPlan } from './question.ts'
 import { openQuestions } from './questions.ts'
@@ -64,7 +64,7 @@ export function placesToCheck(
     )
   const isAsked = ({ kind, block }: Finding): boolean =>
     kind === 'doubt' ? !text.front?.summary : kind.startsWith('goal-no-') && offered.has(block)
-  const [remainder, sum] = [remainderOf(table), text.plan.budget?.stated]
+  const [remainder, sum] = [whatIsLeft(table), text.plan.budget?.stated]
   return {
     overspending:
       sum && remainder && remainder.state !== 'left'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { Sum } from '#shared/plan/plan.ts'
 import { hasKeptBudgets } from '#shared/reading/budget/kept.ts'
-import { remainderOf, totalIncome } from '#shared/reading/budget/remainder.ts'
+import { whatIsLeft, totalIncome } from '#shared/reading/budget/remainder.ts'
 import { sumsByCurrency } from '#shared/reading/reader/sums.ts'
 import { sumWords } from '#shared/reading/table/costRows.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
@@ -58,7 +58,7 @@ export function TableTotal({ journal, editor, typed, onFindSums }: TableTotalPro
       ? []
       : (budget?.leftOut.filter(({ reason, isDecided }) => reason === 'overall' && !isDecided) ?? [])
   const prompt = offered.length > 0 ? words.confirmStated : words.setStated
-  const [income, remainder] = [totalIncome(table), remainderOf(table)]
+  const [income, remainder] = [totalIncome(table), whatIsLeft(table)]
   const left = remainder && totals.length > 0 && (
     <span className={remainder.state === 'left' ? 'soft' : 'text-bad strong'}>
       {words[remainder.state](sumText(remainder.amount))}

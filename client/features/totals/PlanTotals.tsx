@@ -5,7 +5,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Amount } from '#shared/plan/plan.ts'
 import { combinationQuestions } from '#shared/questions/combination.ts'
-import { type Remainder, remainderOf, totalIncome } from '#shared/reading/budget/remainder.ts'
+import { type FundsLeft, whatIsLeft, totalIncome } from '#shared/reading/budget/remainder.ts'
 import { uncountedSums } from '#shared/reading/budget/total.ts'
 import { sumsByCurrency } from '#shared/reading/reader/sums.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
@@ -28,7 +28,7 @@ type Figures = {
   spending: Amount[]
   income: Amount[]
   stated: Amount | null
-  remainder: Remainder | null
+  remainder: FundsLeft | null
   /** Until the switch has an answer, `spending` is the tasks' alone and the costs stay apart. `block` is above it. */
   apart: { costs: Amount[]; block: BlockId } | undefined
   /** The block of each figure that is not counted. */
@@ -43,7 +43,7 @@ const figuresOf = memoizeWeak((typed: TypedPlanState): Figures => {
     spending: table.totals,
     income: totalIncome(table),
     stated: table.stated,
-    remainder: remainderOf(table),
+    remainder: whatIsLeft(table),
     apart: question && {
       costs: sumsByCurrency(table.costs.map(({ amount }) => amount)),
       block: question.block,

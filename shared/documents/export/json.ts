@@ -4,7 +4,7 @@ import { embedFiles } from '#shared/plan/files/embeddedFile.ts'
 import type { FileContents } from '#shared/plan/files/file.ts'
 import { MAX_IMPORT_BYTES } from '#shared/plan/validation/limits.ts'
 import type { Amount, Plan } from '#shared/plan/plan.ts'
-import { moneyOfPlan, remainderOf, totalIncome } from '#shared/reading/budget/remainder.ts'
+import { moneyOfPlan, whatIsLeft, totalIncome } from '#shared/reading/budget/remainder.ts'
 import { JSON_HEADER } from '#shared/reading/inputs/planJson.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { withSourceOffsets } from '#shared/reading/reader/lines.ts'
@@ -21,7 +21,7 @@ function moneyTotals(plan: Plan): MoneyTotals | undefined {
   const money = moneyOfPlan(plan)
   const income = totalIncome(money)
   if (money.combination === 'undecided') return { income, spending: null, left: null }
-  const remainder = remainderOf(money)
+  const remainder = whatIsLeft(money)
   const sign = remainder?.state === 'left' ? 1 : -1
   const left = remainder && { ...remainder.amount, value: sign * remainder.amount.value }
   return { income, spending: money.totals, left }

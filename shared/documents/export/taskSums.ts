@@ -1,6 +1,6 @@
 /** The lines of the 任务分解表 that hold sums: its costs, its total, its income, and what is left. */
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
-import { countedIncome, remainderOf, totalIncome } from '#shared/reading/budget/remainder.ts'
+import { countedIncome, whatIsLeft, totalIncome } from '#shared/reading/budget/remainder.ts'
 import { uncountedSums, wrongTotals } from '#shared/reading/budget/total.ts'
 import { noteLine, PRINTED_SUMS } from '#shared/reading/budget/words.ts'
 import { sumsByCurrency } from '#shared/reading/reader/sums.ts'
@@ -115,7 +115,7 @@ function fundsLines(table: TaskTable, total: readonly TaskSheetLine[]): TaskShee
     currency: amount.unit,
     notes: boundNote(amount, lang),
   }))
-  const remainder = remainderOf(table)
+  const remainder = whatIsLeft(table)
   if (remainder === null) return [...income, ...budget]
   const { of, state, amount } = remainder
   const funds = of === 'stated' ? budget : sumsIn(income)

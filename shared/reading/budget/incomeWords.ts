@@ -1,14 +1,14 @@
 /** What a paper says about income and what is left. */
 import type { Plan } from '#shared/plan/plan.ts'
 import { showAmount } from '../render/notes.ts'
-import { moneyOfPlan, type PlanMoney, type Remainder, remainderOf, totalIncome } from './remainder.ts'
+import { moneyOfPlan, type PlanMoney, type FundsLeft, whatIsLeft, totalIncome } from './remainder.ts'
 import { totalBudget } from './total.ts'
 import { budgetSummaryLines, noTotalLine, showSums } from './words.ts'
 
 type Words = {
   income: (sums: string) => string
   /** `stated` is '' for what is left of the income. */
-  remainder: Record<Remainder['state'], (sum: string, stated: string) => string>
+  remainder: Record<FundsLeft['state'], (sum: string, stated: string) => string>
   separator: string
 }
 
@@ -47,7 +47,7 @@ export function incomeNote(money: PlanMoney, lang: Plan['lang']): string {
   if (money.income.length === 0) return ''
   const say = INCOME_WORDS[lang]
   const income = say.income(showSums(totalIncome(money), lang))
-  const remainder = remainderOf(money)
+  const remainder = whatIsLeft(money)
   if (remainder === null) return income
   const { state, amount, of, funds } = remainder
   const stated = of === 'stated' ? showAmount(funds, lang) : ''

@@ -36,7 +36,7 @@ export const countedIncome = ({ amount }: Sum): Amount =>
 export const totalIncome = ({ income }: Pick<PlanMoney, 'income'>): Amount[] =>
   sumsByCurrency(income.map(countedIncome))
 
-export type Remainder = {
+export type FundsLeft = {
   /** What the spending is taken from, and how much that is. */
   of: 'stated' | 'income'
   funds: Amount
@@ -50,7 +50,7 @@ export type Remainder = {
  * The stated budget, or else the income, less the spending. Null if they are in several currencies, or if a sum that is
  * still undecided might use up what is left.
  */
-export function remainderOf(money: PlanMoney): Remainder | null {
+export function whatIsLeft(money: PlanMoney): FundsLeft | null {
   const { totals, stated, undecided, costs, combination } = money
   const [funds, ...otherFunds] = stated ? [stated] : totalIncome(money)
   const isOpen = combination === 'undecided'

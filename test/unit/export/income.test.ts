@@ -3,7 +3,7 @@ import { decodeUtf8 } from 'lib0/string'
 import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
-import { moneyOfPlan, remainderOf } from '#shared/reading/budget/remainder.ts'
+import { moneyOfPlan, whatIsLeft } from '#shared/reading/budget/remainder.ts'
 import type { Combination } from '#shared/reading/budget/schema.ts'
 import { readPlanJson } from '#shared/reading/inputs/planJson.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
@@ -27,7 +27,7 @@ test.each([
   '[R14] what is left with costs that are %s, an income of %s and %j',
   (how, income, lines, left) => {
     const { plan } = renderPlan(withIncome(how, income, ...lines))
-    const remainder = remainderOf(moneyOfPlan(plan))
+    const remainder = whatIsLeft(moneyOfPlan(plan))
     expect(plan.income).toHaveLength(1)
     expect(remainder && [remainder.of, remainder.state, remainder.amount.value]).toEqual(left)
   },

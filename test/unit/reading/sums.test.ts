@@ -6,7 +6,7 @@ import type { SumRole } from '#shared/plan/decisions/decision.ts'
 import { type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { sumDecision } from '#shared/plan/decisions/parts.ts'
 import { withSourceOffsets } from '#shared/reading/reader/sourceOffsets.ts'
-import { remainderOf } from '#shared/reading/budget/remainder.ts'
+import { whatIsLeft } from '#shared/reading/budget/remainder.ts'
 import { taskTableOf } from '#shared/reading/table/table.ts'
 import { freeze, frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
@@ -144,7 +144,7 @@ describe('[R14] the lines of a budget section are costs', () => {
   test('a total that its costs do not add up to says so, and leaves no remainder', () => {
     const text = inBudget('棋赛：3000元', '春游：2000元', '合计：5500元')
     expect(text.plan.budget?.stated).toMatchObject({ quote: '5500元', parts: { value: 5000 } })
-    expect(remainderOf(tableIn(text))).toBeNull()
+    expect(whatIsLeft(tableIn(text))).toBeNull()
   })
 
   test('a total of only the last costs is no silent budget', () => {
@@ -272,13 +272,13 @@ describe('[R14] the stated budget', () => {
 
   test('leaves a remainder only once every sum is decided, but an excess at once', () => {
     const text = zh('全年预算5000元。', '4月：健步走（经费：3000元）', '二、其他', '另有上级补助2000元。')
-    expect(remainderOf(tableIn(text))).toBeNull()
-    expect(remainderOf(tableIn(decided(text, '2000元', 'leftOut')))).toMatchObject({
+    expect(whatIsLeft(tableIn(text))).toBeNull()
+    expect(whatIsLeft(tableIn(decided(text, '2000元', 'leftOut')))).toMatchObject({
       state: 'left',
       amount: { value: 2000 },
     })
     expect(
-      remainderOf(
+      whatIsLeft(
         tableIn(zh('全年预算2000元。', '4月：健步走（经费：3000元）', '二、其他', '另有上级补助2000元。')),
       ),
     ).toMatchObject({ state: 'over', amount: { value: 1000 } })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { type Grouping, groupRows } from '#shared/reading/table/groups.ts'
-import { remainderOf } from '#shared/reading/budget/remainder.ts'
+import { whatIsLeft } from '#shared/reading/budget/remainder.ts'
 import { type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
 import { groupName } from '#shared/reading/table/words.ts'
 import { testId } from '../../harness/ids.ts'
@@ -186,7 +186,7 @@ describe('the stated budget', () => {
     ['经费合计3500元。', '4000元', 'over', 500],
     ['全年总预算5000元。', '4000—6000元', 'over', 1000],
   ])('%s is compared with %s', (line, budget, state, value) => {
-    expect(remainderOf(withTotal(line, budget))).toMatchObject({ state, amount: { value } })
+    expect(whatIsLeft(withTotal(line, budget))).toMatchObject({ state, amount: { value } })
   })
 
   it.each([
@@ -218,7 +218,7 @@ describe('the stated budget', () => {
   })
 
   it('is not compared if the text gives two, or the rows have another currency', () => {
-    expect(remainderOf(withTotal('总预算3万元。年度预算2万元。'))).toBeNull()
-    expect(remainderOf(withTotal('全年总预算3万元。', '500美元'))).toBeNull()
+    expect(whatIsLeft(withTotal('总预算3万元。年度预算2万元。'))).toBeNull()
+    expect(whatIsLeft(withTotal('全年总预算3万元。', '500美元'))).toBeNull()
   })
 })
