@@ -22,6 +22,7 @@ import {
   closingSumLines,
   type TaskSheetColumn,
   COLUMNS,
+  incomeNotes,
   type TaskSheetLine,
   sumLines,
   undecidedNotes,
@@ -146,8 +147,7 @@ export function taskSheet(rendered: RenderedPlan, group: SheetGrouping = 'none')
   const grouped = groupLines(table, group, annex)
   const parts = group === 'none' ? grouped : grouped.filter(({ isSum }) => isSum)
   const lines = [...grouped, ...closingSumLines(table, plan, parts)]
-  const sums = [...table.costs, ...table.income].map(({ amount }) => amount)
-  const amounts = [...table.totals, ...sums, table.stated ?? []].flat()
+  const amounts = [...table.totals, ...table.costs.map(({ amount }) => amount), table.stated ?? []].flat()
   const [currency, second] = sumsByCurrency(amounts)
   const columns = COLUMNS.filter(
     (column) =>
@@ -163,7 +163,7 @@ export function taskSheet(rendered: RenderedPlan, group: SheetGrouping = 'none')
   }
   return {
     name: MATERIAL_NAMES[lang].tasks,
-    count: table.rows.length + sums.length,
+    count: table.rows.length + table.costs.length,
     columns: columns.map((column) => headings[column]),
     widths: widthsOf(columns, [headings, ...lines], LANDSCAPE),
     portraitWidths: widthsOf(columns, [headings, ...lines], PORTRAIT),
@@ -173,6 +173,6 @@ export function taskSheet(rendered: RenderedPlan, group: SheetGrouping = 'none')
       column: columns.indexOf('budget'),
       formulas: formulasOf(lines),
     },
-    notes: [...undecidedNotes(plan), ...rereadLines(plan), ...keptLines(plan)],
+    notes: [...incomeNotes(plan), ...undecidedNotes(plan), ...rereadLines(plan), ...keptLines(plan)],
   }
 }

@@ -1,11 +1,13 @@
-/** The lines of the 任务分解表 that hold sums: its costs, its total, its income, and what is left. */
+/** The lines of the 任务分解表 that hold sums: its costs, its total, and what is left of the stated budget. */
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
-import { countedIncome, whatIsLeft, totalIncome } from '#shared/reading/budget/remainder.ts'
+import { incomeNote } from '#shared/reading/budget/incomeWords.ts'
+import { whatIsLeft } from '#shared/reading/budget/remainder.ts'
 import { uncountedSums, wrongTotals } from '#shared/reading/budget/total.ts'
 import { noteLine, PRINTED_SUMS } from '#shared/reading/budget/words.ts'
 import { sumsByCurrency } from '#shared/reading/reader/sums.ts'
 import { currencyKey } from '#shared/reading/reader/values.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
+import { sumWords } from '#shared/reading/table/costRows.ts'
 import { boundNote, costNote, PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'
@@ -34,7 +36,7 @@ export function sumLines(
   name: string,
   sums: readonly Amount[],
   parts: readonly TaskSheetLine[],
-  { totals, costs, income }: TaskTable,
+  { totals, costs }: TaskTable,
 ): TaskSheetLine[] {
   const lines = sums.map((amount): TaskSheetLine => ({
     isSum: true,
@@ -42,7 +44,7 @@ export function sumLines(
     currency: amount.unit,
   }))
   const [first = { isSum: true }, ...others] = lines
-  if (sumsByCurrency([...totals, ...[...costs, ...income].map(({ amount }) => amount)]).length <= 1)
+  if (sumsByCurrency([...totals, ...costs.map(({ amount }) => amount)]).length <= 1)
     return [{ ...first, number: name, terms: { plus: parts } }]
   for (const line of lines) line.terms = { plus: parts.filter((part) => isIn(part, String(line.currency))) }
   return [{ ...first, number: name }, ...others]
@@ -89,42 +91,25 @@ function partLines(
   return { lines, terms: sumsIn(lines) }
 }
 
-/** The income as a group. Its lines have no numbers, because they are no part of the total. */
-function incomeLines(table: TaskTable): TaskSheetLine[] {
-  const { lang, income } = table
-  if (income.length === 0) return []
-  const lines = income.map((sum): TaskSheetLine => ({
-    title: sum.title,
-    budget: countedIncome(sum).value,
-    currency: sum.amount.unit,
-    notes: costNote(sum, lang),
-  }))
-  const name = withCount(LABELS[lang].columns.income, income.length, lang)
-  return [...sumLines(name, totalIncome(table), lines, table), ...lines]
-}
-
-/** The income, the stated budget, and what is left after the `total`. */
-function fundsLines(table: TaskTable, total: readonly TaskSheetLine[]): TaskSheetLine[] {
+function statedLines(table: TaskTable, total: readonly TaskSheetLine[]): TaskSheetLine[] {
   const { lang, stated } = table
+  if (stated === null) return []
   const words = TASK_WORDS[lang]
-  const income = incomeLines(table)
-  const budget = (stated ? [stated] : []).map((amount): TaskSheetLine => ({
-    isSum: true,
+  const figure = { isSum: true, currency: stated.unit }
+  const budget = {
+    ...figure,
     number: words.stated,
-    budget: ceilingOf(amount),
-    currency: amount.unit,
-    notes: boundNote(amount, lang),
-  }))
+    budget: ceilingOf(stated),
+    notes: boundNote(stated, lang),
+  }
   const remainder = whatIsLeft(table)
-  if (remainder === null) return [...income, ...budget]
-  const { of, state, amount } = remainder
-  const funds = of === 'stated' ? budget : sumsIn(income)
+  if (remainder === null) return [budget]
   const rest = {
-    left: { number: words.left, terms: { plus: funds, minus: total } },
-    over: { number: words.over, terms: { plus: total, minus: funds } },
+    left: { number: words.left, terms: { plus: [budget], minus: total } },
+    over: { number: words.over, terms: { plus: total, minus: [budget] } },
     atLeastOver: { number: words.over, notes: words.atLeast },
-  }[state]
-  return [...income, ...budget, { isSum: true, budget: amount.value, currency: amount.unit, ...rest }]
+  }[remainder.state]
+  return [budget, { ...figure, budget: remainder.amount.value, ...rest }]
 }
 
 /** All that follows the entries. `parts` add up to their sum: the groups' headings, or else the rows. */
@@ -146,10 +131,19 @@ export function closingSumLines(
     line.notes = [
       line.notes ?? (totals[at] && boundNote(totals[at], lang)),
       at === 0 && uncounted > 0 && words.uncounted(uncounted),
+      at === 0 && incomeNote(table, lang),
     ]
       .filter(Boolean)
       .join(words.separator)
-  return [...lines, ...total, ...fundsLines(table, total)]
+  return [...lines, ...total, ...statedLines(table, total)]
+}
+
+/** Lists the income below the table, whose column of figures is spending alone. */
+export function incomeNotes({ income = [], lang }: Plan): string[] {
+  const { columns, colon } = LABELS[lang]
+  const { aside, separator } = PRINTED_WORDS[lang]
+  const sums = income.map((sum) => (sum.title ? aside(sum.title, sumWords(sum)) : sumWords(sum)))
+  return sums.length > 0 ? [columns.income + colon + sums.join(separator)] : []
 }
 
 /** Names the first few sums that the total lacks, and the totals of the text that do not add up. */

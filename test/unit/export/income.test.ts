@@ -5,11 +5,15 @@ import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
 import { moneyOfPlan, whatIsLeft } from '#shared/reading/budget/remainder.ts'
 import type { Combination } from '#shared/reading/budget/schema.ts'
+import { readInput } from '#shared/reading/inputs/formats/readInput.ts'
 import { readPlanJson } from '#shared/reading/inputs/planJson.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
 import { renderedText } from '#shared/reading/render/walk.ts'
+import { importPlan } from '#shared/writing/import/importPlan.ts'
 import { asIncome, costedDoc } from '../../fixtures/costedPlan.ts'
-import { exportDoc, importDoc, zipEntry } from '../../harness/exporting.ts'
+import { exportDoc, importDoc } from '../../harness/exporting.ts'
+import { testId } from '../../harness/ids.ts'
 
 const withIncome = (combination: Combination, income = '20000元', ...lines: string[]): Y.Doc =>
   asIncome(costedDoc(combination, ...lines, '三、经费来源', `上级补助${income}。`))
@@ -57,15 +61,18 @@ async function rowsOfLastSheet(bytes: Uint8Array): Promise<unknown[][]> {
   return rows.map((row) => row.filter((value) => value !== null)).filter(({ length }) => length > 0)
 }
 
-test('[R14] the 任务分解表 lists the income below its total, and works out what is left', async () => {
-  const { bytes } = await exportDoc(withIncome('added'), 'xlsx', { report: 'tasks' })
-  expect((await rowsOfLastSheet(bytes)).slice(-4)).toEqual([
-    ['合计（3项）', 18_000],
-    ['收入（1项）', 20_000],
-    ['上级补助', 20_000],
-    ['尚余', 2000],
+test('[R14] the 任务分解表 has the income beside and below its total, where an import takes it for no row', async () => {
+  const { bytes, name } = await exportDoc(withIncome('added'), 'xlsx', { report: 'tasks' })
+  expect((await rowsOfLastSheet(bytes)).slice(-2)).toEqual([
+    ['合计（3项）', 18_000, '收入20000元；尚余2000元'],
+    ['收入：上级补助（20000元）'],
   ])
-  expect(zipEntry(bytes, 'xl/worksheets/sheet1.xml')).toContain('<f>E8-E7<')
+  const read = await readInput(bytes, name, TextDecoder)
+  if (!read.ok) throw new Error(read.why)
+  const { front, blocks } = importPlan(read.document, testId)
+  const plan = readPlan(front, blocks)
+  expect(plan.monthly).toHaveLength(1)
+  expect(moneyOfPlan(plan)).toMatchObject({ totals: [{ value: 18_000 }], stated: null })
 })
 
 test('[R14] the workbook and the CSV keep income out of the column of spending', async () => {
