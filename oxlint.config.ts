@@ -8,7 +8,7 @@ import { defineConfig, type OxlintOverride } from 'oxlint'
  */
 const LAYERS: Record<string, string> = {
   client: 'pages features editor ui sync api sw i18n lib',
-  'client/features': `materials meeting suggesting ownerPicker totals table polish import comments committee consultation adoption lastLook annex check months status
+  'client/features': `materials meeting suggesting ownerPicker totals chips table polish import comments committee consultation adoption lastLook annex check months status
     move conflicts changes plans search inbox reuse answers fieldEditor share tokens entry recovery account history fieldChanges publish export stage erasure`,
   'client/editor': `toolbar months format find clipboard input navigation handle owners slash image comments paste commands align
     schema readings layout yjs messages`,

@@ -8,6 +8,7 @@ import { Decoration, DecorationSet, type DecorationSource } from '@tiptap/pm/vie
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { type BlockLabel, numberAttributes } from '#shared/plan/numbering/numbering.ts'
 import { issuerLines } from '#shared/reading/render/issuerLines.ts'
+import { isTypedListLine } from '../layout/listLine.ts'
 import { countBlocks } from './blocks.ts'
 import { monthHeadingWidget } from './monthHeading.ts'
 import { pageDecorator } from './pageDecorations.ts'
@@ -98,14 +99,15 @@ const signatures = new WeakMap<readonly Block[], ReadonlySet<unknown>>()
 export const signatureIds = (blocks: readonly Block[]): ReadonlySet<unknown> | undefined =>
   signatures.get(blocks)
 
-/** A list or a table gets the first of its blocks. */
+/** A list or a table gets the first of its blocks. `subtotal` is for the month heading above the block. */
 export type DecorateBlock = (
   node: Node,
   block: Block,
-) => { inside?: DecorationSource | undefined; bar?: string | null }
-
-export const barDecoration = (node: Node, position: number, bar: string): Decoration =>
-  Decoration.node(position, position + node.nodeSize, { 'data-bar': bar })
+) => {
+  inside?: DecorationSource | undefined
+  attributes?: Record<string, string> | undefined
+  subtotal?: string | undefined
+}
 
 /**
  * Numbers, month headings, readings and the signature's alignment are decorations, not stored text. `monthless` has,
@@ -141,11 +143,15 @@ export function decorateBlocks(
     const heading = printed || label.monthHeading.trim()
     // Widgets come before the node's own decorations.
     around.push(...ofPage.filter(({ from, to }) => from === to))
-    if (heading !== '') around.push(monthHeadingWidget(position, block.id, heading))
+    if (heading !== '') around.push(monthHeadingWidget(position, block.id, heading, own?.subtotal))
     around.push(...ofPage.filter(({ from, to }) => from < to))
-    if (label.number.trim() !== '')
-      around.push(Decoration.node(position, position + node.nodeSize, numberAttributes(label.number)))
-    if (own?.bar) around.push(barDecoration(node, position, own.bar))
+    const attributes = {
+      ...(label.number.trim() !== '' && numberAttributes(label.number)),
+      ...(isTypedListLine(block) && { 'data-list-line': '' }),
+      ...own?.attributes,
+    }
+    if (Object.keys(attributes).length > 0)
+      around.push(Decoration.node(position, position + node.nodeSize, attributes))
     if (signature.has(block.id))
       around.push(Decoration.node(position, position + node.nodeSize, { class: 'signature' }))
   })

@@ -51,15 +51,6 @@ export function requestFix(anchor: HTMLElement, entry: EntryRef, field: Correcta
   openFields({ ...entry, field, anchor })
 }
 
-/** Tags the element that opens this field. */
-export function markFixTrigger(element: HTMLElement, field: CorrectableField | null, index: number): void {
-  element.dataset['fixField'] = field ?? ''
-  element.dataset['fixIndex'] = `${index}`
-}
-
-export const isFixTrigger = ({ dataset }: HTMLElement, { field, index }: FixRequest): boolean =>
-  dataset['fixField'] === (field ?? '') && dataset['fixIndex'] === `${index}`
-
 /** Subscribes to `requestFix`. Returns the unsubscribe function. */
 export function onFixRequest(listener: (asked: FixRequest) => void): () => void {
   const heard = (event: Event): void => {

@@ -1,9 +1,8 @@
 import { Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { Plugin } from '@tiptap/pm/state'
-import type { DecorationSet } from '@tiptap/pm/view'
+import { DecorationSet } from '@tiptap/pm/view'
 import { check, type Finding } from '#shared/plan/check/check.ts'
-import type { BlockId } from '#shared/plan/ids.ts'
 import { cacheByInputs, memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { monthlessHeadings } from '#shared/reading/paper/monthlessHeadings.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
@@ -14,12 +13,15 @@ import { lastReading } from '../../sync/merge/lastReading.ts'
 import { bindingOf } from '../yjs/binding.ts'
 import { undoRepairKey } from '../yjs/safeUndo.ts'
 import { repairTails } from '../yjs/undoTails.ts'
-import { type AnnexNoteRanges, notesOf } from './annexNotes.ts'
+import { type AnnexNoteRanges, noteDecorations, notesOf } from './annexNotes.ts'
+import { type BlockChips, chipWidget } from './chipDecorations.ts'
+import { cursorLine } from './cursorLine.ts'
 import { shownReadings } from './entryRefs.ts'
-import { barOf, keyOfSums, type SumMark, sumMarksOf } from './lineMarks.ts'
+import { foldDecorations } from './foldedLabels.ts'
 import { nestedMarks } from './nestedMarks.ts'
 import { periodStorer } from './periodStorer.ts'
-import { decorateReadings } from './readingMarks.ts'
+import { readingDecorations, tailDecorations } from './readingMarks.ts'
+import { keyOfSums, sumDecorations, type SumMark, sumMarksOf } from './sumMarks.ts'
 import { type PlanReader, readerKey, type TypedPlanState } from './typedPlan.ts'
 
 export const findingsOf = memoizeWeak(({ plan, front, blocks }: TypedPlanState): Finding[] =>
@@ -28,16 +30,22 @@ export const findingsOf = memoizeWeak(({ plan, front, blocks }: TypedPlanState):
 
 const cached = cacheByInputs<DecorationSet>()
 
-/** `decorateReadings`, memoized by node, readings, notes, sums and language. */
-function readingsOf(
+/** A top-level paragraph's decorations, at positions in its content. `notes` is null in a plan without an annex. */
+function decorateLine(
   node: Node,
-  id: BlockId,
   readings: readonly Reading[],
   notes: AnnexNoteRanges | null,
-  marks: readonly SumMark[],
+  sums: readonly SumMark[],
+  chips: BlockChips | undefined,
 ): DecorationSet {
-  const inputs = [currentLanguage(), notes, keyOfSums(marks), ...readings]
-  return cached(node, inputs, () => decorateReadings(node, id, readings, notes, marks))
+  return cached(node, [currentLanguage(), notes, keyOfSums(sums), chips, ...readings], () => {
+    const text = node.textBetween(0, node.content.size, '', '\n')
+    const decorations = [...readingDecorations(node, text, readings), ...sumDecorations(sums, text.length)]
+    if (notes) decorations.push(...noteDecorations(text, notes))
+    else if (readings.length > 0) decorations.push(...tailDecorations(text))
+    if (chips) decorations.push(chipWidget(chips), ...(readings.length > 0 ? foldDecorations(text) : []))
+    return DecorationSet.create(node, decorations)
+  })
 }
 
 /** Gives `TypedPlanExtension` the reader, which loads after the editor. */
@@ -49,16 +57,18 @@ export const ReaderExtension = Extension.create({
     const reader: PlanReader = {
       read: memoizeWeak((text) => (last = { ...text, ...read(text.front, text.blocks) })),
       decorator: (text) => {
-        const { plan } = reader.read(text)
+        const typed = reader.read(text)
+        const [{ plan }, planChips] = [typed, reader.chips?.(typed)]
         const hasAnnex = text.front.fields === 'annex'
         return (node, block) => {
-          if (!node.isTextblock) return { inside: nestedMarks(node, plan, hasAnnex) }
+          if (!node.isTextblock) return { inside: nestedMarks(node, plan, hasAnnex, planChips) }
           const [own, sums] = [shownReadings(plan, block.id), sumMarksOf(plan).get(block.id) ?? []]
-          const notes = hasAnnex ? notesOf(plan, block) : null
-          const inside =
-            own.length + sums.length > 0 ? readingsOf(node, block.id, own, notes, sums) : undefined
-          // A summary has no rows, and its goal blocks keep their look.
-          return { inside, bar: text.front.summary ? null : barOf(plan, node) }
+          const [notes, chips] = [hasAnnex ? notesOf(plan, block) : null, planChips?.ofBlock(block)]
+          return {
+            inside: chips || own.length + sums.length > 0 ? decorateLine(node, own, notes, sums, chips) : undefined,
+            attributes: chips?.attributes,
+            subtotal: planChips?.subtotals.get(block.id),
+          }
         }
       },
       storePeriod: periodStorer(read),
@@ -76,6 +86,7 @@ export const ReaderExtension = Extension.create({
         },
       }),
       new Plugin({ key: undoRepairKey, repair: repairTails }),
+      cursorLine(),
     ]
   },
 })

@@ -13,6 +13,7 @@ import { isLong } from '../layout/longText.ts'
 import { bindingOf } from '../yjs/binding.ts'
 import { type BlockDecorations, type DecorateBlock, decorateBlocks } from './blockDecorations.ts'
 import { blocksOfEditor } from './blocks.ts'
+import type { PlanChips } from './chipDecorations.ts'
 import { Pacer } from './pacer.ts'
 
 /** The text's blocks with their numbers and month headings, which need no reader. */
@@ -31,6 +32,8 @@ export type PlanReader = {
   /** Returns the same object for the same text. */
   read: (text: LabelledText) => TypedPlanState
   decorator: (text: LabelledText) => DecorateBlock
+  /** See `showChips`. */
+  chips?: (typed: TypedPlanState) => PlanChips
   /** Stores the period that holds after an edit. */
   storePeriod: (doc: Y.Doc, before: LabelledText, after: LabelledText) => void
 }
@@ -39,8 +42,9 @@ type State = {
   /** The text that the decorations show. */
   shown: LabelledText
   decorations: BlockDecorations
-  /** The reader that the decorations were made with. */
+  /** The reader and the chips that the decorations were made with. */
   reader: PlanReader | undefined
+  chips: PlanReader['chips']
   /** While typing has outdated `shown`: converts the current text, once. */
   pending: (() => LabelledText) | null
 }
@@ -86,6 +90,7 @@ const show = (doc: Node, text: LabelledText, reader: PlanReader | undefined): St
     reader?.signatureLines,
   ),
   reader,
+  chips: reader?.chips,
   pending: null,
 })
 
@@ -98,6 +103,15 @@ export function typedBlock({ steps, before }: Transaction): { position: number; 
   return isInside && step.slice.content.content.every(({ isInline }) => isInline)
     ? { position: $from.before(), step }
     : null
+}
+
+const schedulers = new WeakMap<EditorView, () => void>()
+
+/** Gives the reader the source of its chips, and has them drawn. */
+export function showChips(view: EditorView, chips: NonNullable<PlanReader['chips']>): void {
+  const reader = readerOf(view.state)
+  if (reader) reader.chips = chips
+  schedulers.get(view)?.()
 }
 
 /** Reads again when typing pauses, the front matter changes or the reader arrives. */
@@ -119,13 +133,15 @@ function refresher(view: EditorView): PluginView {
   const schedule = (): void => {
     clearTimeout(timer)
     const own = key.getState(view.state)
-    if (!own?.pending && own?.reader === readerOf(view.state)) return
+    const reader = readerOf(view.state)
+    if (!own?.pending && own?.reader === reader && own?.chips === reader?.chips) return
     const pause = own?.pending || view.composing ? pacer.delay() : 0
     timer = setTimeout(() => (view.composing ? schedule() : onPause()), pause)
   }
   // Deferred: the binding must first render any body changes of the same Yjs transaction.
   const onFront = (): void => queueMicrotask(() => refresh('front'))
   front?.observe(onFront)
+  schedulers.set(view, schedule)
   schedule()
   return {
     update: (_view, before) => {

@@ -47,9 +47,7 @@ export function SumItems({ sums, onOpen }: SumItemsProps): ReactNode {
       <MenuSeparator />
       {sums.map(({ sum, state }) => (
         <MenuItem key={`${sum.block} ${sum.start}`} aria-haspopup="menu" onClick={() => onOpen(sum)}>
-          <span className={state === 'undecided' ? 'text-warn' : undefined}>
-            {words.sumState(sum.quote, words.sums[state])}
-          </span>
+          <span>{words.sumState(sum.quote, words.sums[state])}</span>
           <ChevronRight size={16} aria-hidden />
         </MenuItem>
       ))}

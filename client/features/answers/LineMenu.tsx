@@ -25,10 +25,12 @@ type Props = AnswerProps & {
   /** The text in which she chose the `subject`. */
   typed: TypedPlanState
   subject: AnswerSubject
+  /** More items. They change only words, so a suggestion has them too. */
+  children?: ReactNode
 }
 
 /** Says what some words of the text are, as one undo step. It is open while it is mounted. */
-export function LineMenu({ typed, subject, ...props }: Props): ReactNode {
+export function LineMenu({ typed, subject, children, ...props }: Props): ReactNode {
   const words = useMessages(answerWords)
   const [step, setStep] = useState<'menu' | 'section' | Sum>('menu')
   const [unanswered, setUnanswered] = useState<Unanswered | null>(null)
@@ -56,13 +58,17 @@ export function LineMenu({ typed, subject, ...props }: Props): ReactNode {
   )
   const sums = line ? sumsInLine(typed, line).map((one) => showSum(typed, one)) : []
   const figure = line && sums.length === 0 && subject.scope === 'words' ? figureIn(typed, line.name) : null
+  if (typed.isWordsOnly)
+    return (
+      <AnswerMenu {...props} label={words.lineMenu} unanswered={null}>
+        <MenuItem onClick={props.onClose}>{words.notSuggestible}</MenuItem>
+        {children}
+      </AnswerMenu>
+    )
   return (
-    <AnswerMenu
-      {...props}
-      label={words.lineMenu}
-      unanswered={typed.isWordsOnly ? 'notSuggestible' : unanswered}
-    >
+    <AnswerMenu {...props} label={words.lineMenu} unanswered={unanswered}>
       {items(subject)}
+      {children}
       <SumItems sums={figure ? [figure] : sums} onOpen={setStep} />
       {section && (
         <>

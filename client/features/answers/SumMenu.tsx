@@ -46,28 +46,36 @@ export function SumMenu({ sum, ...props }: Props): ReactNode {
     return <SectionSumsDialog {...props} typed={typed} heading={section.heading} />
 
   const { per: _per, ...once } = shown.sum.amount
-  const labelOf = (as: SumAnswer): string =>
-    as === 'cost' && shown.form === 'rate' && shown.state !== 'cost'
-      ? words.countOnce(sumText(once))
-      : words.sums[as]
+  const labelOf = (as: SumAnswer): string => {
+    if (as !== 'cost' && as !== 'income') return words.sums[as]
+    const isRate = as === 'cost' && shown.form === 'rate' && shown.state !== 'cost'
+    return isRate ? words.countOnce(sumText(once)) : words.countAs[as](sumText(once))
+  }
+  const group = (wanted: readonly SumAnswer[]): ReactNode => {
+    const answers = sumAnswersFor(shown).filter((one) => wanted.includes(one))
+    return (
+      answers.length > 0 && (
+        <MenuRadioGroup
+          label={words.sumIs}
+          options={answers.map((value) => ({ value, label: labelOf(value) }))}
+          value={shown.state === 'undecided' ? null : shown.state}
+          onChange={(as) => as && answer(as)}
+        />
+      )
+    )
+  }
+  const rarer = group(['stated', 'subtotal'])
   return (
     <AnswerMenu {...props} label={label} unanswered={typed.isWordsOnly ? 'notSuggestible' : unanswered}>
       <p className="menu-label" aria-hidden>
         {label}
       </p>
-      {shown.form !== 'whole' && <MenuItem onClick={() => setStep('total')}>{words.enterTotal}</MenuItem>}
-      <MenuRadioGroup
-        label={words.sumIs}
-        options={sumAnswersFor(shown).map((value) => ({ value, label: labelOf(value) }))}
-        value={shown.state === 'undecided' ? null : shown.state}
-        onChange={(as) => as && answer(as)}
-      />
-      {section && (
-        <>
-          <MenuSeparator />
-          <MenuItem onClick={() => setStep('section')}>{words.sectionSums}</MenuItem>
-        </>
-      )}
+      {group(['cost', 'income'])}
+      <MenuItem onClick={() => setStep('total')}>{words.enterTotal}</MenuItem>
+      {group(['leftOut'])}
+      {(rarer || section) && <MenuSeparator />}
+      {rarer}
+      {section && <MenuItem onClick={() => setStep('section')}>{words.sectionSums}</MenuItem>}
     </AnswerMenu>
   )
 }

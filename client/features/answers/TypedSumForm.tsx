@@ -16,7 +16,7 @@ type Props = MenuPlacement & {
   onCount: (total: string) => void
 }
 
-/** Asks what a rate, or a sum that was only partly read, comes to. */
+/** Asks what a sum comes to, if not what was read: a rate's total, for example. */
 export function TypedSumForm({ typed, sum, anchor, finalFocus, onCount, onClose }: Props): ReactNode {
   const say = useMessages(answerWords)
   const id = useId()

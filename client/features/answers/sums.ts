@@ -63,7 +63,7 @@ export function figureIn(typed: TypedPlanState, { block, start, end }: BlockSpan
 export function sumAnswersFor({ form, isFigure, state }: ShownSum): SumAnswer[] {
   if (form === 'partial')
     return state === 'undecided' || state === 'leftOut' ? ['leftOut'] : [state, 'leftOut']
-  return isFigure ? ['cost', 'stated', 'leftOut'] : ['cost', 'stated', 'subtotal', 'leftOut']
+  return ['cost', 'income', 'leftOut', 'stated', ...(isFigure ? [] : ['subtotal' as const])]
 }
 
 /** `total` is what she typed that the sum comes to. */

@@ -5,14 +5,14 @@ import {
   type FieldComparison,
 } from '#shared/documents/fieldChanges/compareFields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { goalChips, itemChips } from '../../editor/readings/chips.ts'
+import { goalLabels, itemLabels } from '../../editor/readings/fieldLabels.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 
 function valuesOf(entry: Goal | MonthlyItem): Map<ChangedField, string> {
   const { list } = messagesNow(readingWords)
-  const chips = ('task' in entry ? itemChips(entry) : goalChips(entry)).filter(({ why }) => why === undefined)
+  const chips = ('task' in entry ? itemLabels(entry) : goalLabels(entry))
   const values = new Map<ChangedField, string>()
   for (const [field, own] of Map.groupBy(chips, (chip) => chip.field))
     if (field !== null) values.set(field, list(own.map(({ words, quote }) => quote ?? words)))

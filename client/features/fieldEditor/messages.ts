@@ -4,7 +4,6 @@ import { enMonth } from '../../i18n/readings.ts'
 /** The fields of goals and items. Examples and choices are shown in the plan's language. */
 export const fieldFormWords = messages({
   'zh-Hans': {
-    fields: '这一项的内容',
     what: '做什么',
     figure: '目标值',
     deadline: '期限',
@@ -13,7 +12,6 @@ export const fieldFormWords = messages({
     owners: '负责人',
     recurrence: '多久一次',
     amount: '经费',
-    none: '未写',
     every: {
       day: '每天',
       week: '每周',
@@ -60,17 +58,14 @@ export const fieldFormWords = messages({
     automatic: (words: string) => `自动识别：${words}`,
     restore: '恢复自动识别',
     restoreOf: (field: string) => `${field}恢复自动识别`,
-    change: (field: string, value: string) => `填写${field}：${value}`,
     gone: '这一项已被删除，或并入了别的段落。',
   },
   'zh-Hant': {
-    none: '未填',
     every: { quarter: '每季' },
     restore: '恢復自動辨識',
     restoreOf: (field) => `${field}恢復自動辨識`,
   },
   en: {
-    fields: 'Fields of this entry',
     what: 'What',
     figure: 'Target',
     deadline: 'Deadline',
@@ -79,7 +74,6 @@ export const fieldFormWords = messages({
     owners: 'Owner',
     recurrence: 'Repeats',
     amount: 'Budget',
-    none: 'not given',
     every: {
       day: 'daily',
       week: 'weekly',
@@ -128,7 +122,6 @@ export const fieldFormWords = messages({
     automatic: (words) => `Read from the text: ${words}`,
     restore: 'Use what the text says',
     restoreOf: (field) => `${field}: use what the text says`,
-    change: (field, value) => `Set ${field.toLowerCase()}: ${value}`,
     gone: 'This has been deleted, or joined to another paragraph.',
   },
 })

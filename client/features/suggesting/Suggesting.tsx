@@ -24,7 +24,7 @@ import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
 import { useLeaveWarning } from '../../ui/useLeaveWarning.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { PlacementLine } from '../annex/PlacementLine.tsx'
-import { TextAnswers } from '../answers/TextAnswers.tsx'
+import { TextChips } from '../chips/TextChips.tsx'
 import { InsertMenu } from '../fieldEditor/FieldTools.tsx'
 import { FieldsPopoverHost } from '../fieldEditor/FieldsPopoverHost.tsx'
 import { useOwnerMenu } from '../ownerPicker/useOwnerMenu.ts'
@@ -121,7 +121,7 @@ function CopyEditor({
           extensions={extensions}
         >
           {maySuggest && editor !== null && <WritingTools editor={editor} isWordsOnly />}
-          {maySuggest && editor !== null && <TextAnswers editor={editor} />}
+          {editor !== null && <TextChips editor={editor} journal={session.journal} editable={maySuggest} />}
           <PlacementLine session={copy.session} editor={editor} mayChange={false} />
         </PlanEditor>
         {showsTable && editor !== null && (

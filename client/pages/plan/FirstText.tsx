@@ -10,6 +10,7 @@ import { NODES } from '#shared/text/schema.ts'
 import { type NodeJson, nodesOfBlocks } from '#shared/text/toDoc.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { isTypedListLine } from '../../editor/layout/listLine.ts'
 import { isLong } from '../../editor/layout/longText.ts'
 import { isWaitingForNetwork } from '../../lib/prefetch.ts'
 import { Loading } from '../../ui/Loading.tsx'
@@ -29,7 +30,7 @@ const TAGS: Readonly<Record<string, string>> = {
 }
 
 /** A node as the editor renders it, without what only the editor needs. */
-function renderNode(node: NodeJson, key: number, number = ''): ReactNode {
+function renderNode(node: NodeJson, key: number, number = '', isListLine = false): ReactNode {
   if (node.type === 'text') return node.text
   if (node.type === NODES.hardBreak) return <br key={key} />
   const children = (node.content ?? []).map((child, index) => renderNode(child, index))
@@ -51,6 +52,7 @@ function renderNode(node: NodeJson, key: number, number = ''): ReactNode {
       ...(number === '' ? {} : numberAttributes(number)),
       style: { textAlign, marginLeft: indent === 0 ? undefined : `${indent * INDENT_EM}em` },
       'data-align': textAlign,
+      ...(isListLine && { 'data-list-line': '' }),
       ...(isHeading ? { className: `level-${level}` } : {}),
       ...(node.attrs?.['rowspan'] == null ? {} : { rowSpan: node.attrs['rowspan'] }),
       ...(node.attrs?.['colspan'] == null ? {} : { colSpan: node.attrs['colspan'] }),
@@ -83,7 +85,7 @@ function renderDoc(doc: Y.Doc): { title: string | undefined; lang: Plan['lang'];
           {heading}
         </div>,
       )
-    for (const node of nodesOfBlocks([block])) text.push(renderNode(node, text.length, labels[index]?.number))
+    for (const node of nodesOfBlocks([block])) text.push(renderNode(node, text.length, labels[index]?.number, isTypedListLine(block)))
   }
   flush()
   return {

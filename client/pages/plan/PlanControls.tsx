@@ -15,7 +15,7 @@ import { WritingTools } from '../../editor/toolbar/WritingTools.tsx'
 import { RoundLine } from '../../features/adoption/ballot/RoundLine.tsx'
 import { OutboxNotes } from '../../features/adoption/OutboxNotes.tsx'
 import { PlacementLine } from '../../features/annex/PlacementLine.tsx'
-import { TextAnswers } from '../../features/answers/TextAnswers.tsx'
+import { TextChips } from '../../features/chips/TextChips.tsx'
 import { RefusedComments } from '../../features/comments/RefusedComments.tsx'
 import { SectionButtons } from '../../features/comments/SectionButtons.tsx'
 import { JoinRequestList } from '../../features/committee/JoinRequestList.tsx'
@@ -174,10 +174,12 @@ export function TextTools({ screen }: Props) {
     <SectionButtons editor={editor} commenting={commenting} mayBegin={isOpenToComments && !isProjected} />
   )
   const placement = !isProjected && <PlacementLine session={session} editor={editor} mayChange={editable} />
+  const chips = <TextChips editor={editor} journal={session.journal} editable={editable} />
   if (!editable)
     return (
       <>
         {sectionButtons}
+        {chips}
         {placement}
         {screen.round === null && <CostsSwitch editor={editor} mayChange={false} />}
         {isOpenToComments && <CommentBubble editor={editor} commenting={commenting} />}
@@ -195,7 +197,7 @@ export function TextTools({ screen }: Props) {
       </Toolbar>
       <LinkTools editor={editor} journal={screen.session.journal} />
       <WritingTools editor={editor} />
-      <TextAnswers editor={editor} />
+      {chips}
       {placement}
       <CostsSwitch editor={editor} mayChange />
       <MonthHeadingPicker editor={editor} />

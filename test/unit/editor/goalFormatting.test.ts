@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { BlockId } from '#shared/plan/ids.ts'
 import type { Deadline, Goal } from '#shared/plan/plan.ts'
 import { formatDeadline } from '#shared/reading/render/notes.ts'
-import { goalChips } from '../../../client/editor/readings/chips.ts'
+import { goalLabels } from '../../../client/editor/readings/fieldLabels.ts'
 import { targetWords } from '../../../client/editor/readings/targetWords.ts'
 import { exactFigure, readingWords } from '../../../client/i18n/readings.ts'
 
@@ -61,7 +61,7 @@ describe('formatting a deadline', () => {
   })
 })
 
-const chipsOf = (goal: Goal): string[] => goalChips(goal).map(({ words }) => words)
+const chipsOf = (goal: Goal): string[] => goalLabels(goal).map(({ words }) => words)
 
 it('chips format the target and deadline', () => {
   const goal: Goal = {
