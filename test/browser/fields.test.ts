@@ -72,7 +72,7 @@ test.each(LANGUAGES)(
   async ({ locale, screen, title, goals, tasks, weekly, addTo, currency, printed }) => {
     const id = await chair.createPlan(title)
     const author = await open(chair, id, { ...screen, locale })
-    const { correction: form, prompts, blockFields, editor, table } = author
+    const { correction: form, prompts, editor, table } = author
     const save = async (): Promise<void> => {
       await form.root.locator('[type=submit]').click()
       await form.root.waitFor({ state: 'detached' })
@@ -100,7 +100,7 @@ test.each(LANGUAGES)(
     await form.monthButtons.nth(2).click()
     await save()
     await editor.clickEnd(tasks[0])
-    await blockFields.click()
+    await author.openFieldsAtCursor()
     await form.input('amount').fill('800')
     await save()
 

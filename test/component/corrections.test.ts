@@ -14,9 +14,16 @@ function mountCorrected(goal: string, ...corrections: FixFields[]): Promise<Moun
   return mount(doc)
 }
 
-async function expectReadings({ editor }: MountedPlan, ...chips: string[]): Promise<void> {
-  for (const chip of chips) await editor.readings(chip).first().waitFor()
+/** Waits for chips that have these values. */
+async function expectReadings({ chips }: MountedPlan, ...values: string[]): Promise<void> {
+  for (const value of values)
+    await expect
+      .poll(() => chips.values())
+      .toContainEqual(expect.stringMatching(new RegExp(`^${value}`, 'u')))
 }
+
+const chipsLike = async ({ chips }: MountedPlan, pattern: RegExp): Promise<string[]> =>
+  (await chips.values()).filter((words) => pattern.test(words))
 
 /** Replaces the text before the cursor. */
 async function retype(plan: MountedPlan, before: string, after: string): Promise<void> {
@@ -107,7 +114,7 @@ test('[soak][R9] each figure’s correction survives edits around it', async () 
 
   await editor.clickEnd('举办技能培训')
   await retype(plan, '。', '，编印简报4期。')
-  await expect.poll(() => editor.readingLabels(/^\d+[期人]/u)).toEqual(['4期', '5期', '150人次'])
+  await expect.poll(() => chipsLike(plan, /^\d+[期人]/u)).toEqual(['5期', '150人次', '4期'])
   await retype(plan, '20人次，编印简报4期。', '30人次。')
   await expectReadings(plan, '130人次')
   await check.open()
@@ -116,7 +123,7 @@ test('[soak][R9] each figure’s correction survives edits around it', async () 
   expect(await violations(check.root)).toEqual([])
   await check.button(/^再次采用/u).click()
   await expectReadings(plan, '150人次')
-  await expect.poll(() => editor.readingLabels(/^\d+期/u)).toEqual(['5期'])
+  await expect.poll(() => chipsLike(plan, /^\d+期/u)).toEqual(['5期'])
 })
 
 test('[R4] the block menu sets a field by keyboard and returns the focus to the text', async () => {
@@ -151,33 +158,36 @@ test('[R4] the block menu sets a field by keyboard and returns the focus to the 
 test('[soak][R4] a new value replaces a stored correction, and so does the automatic reading', async () => {
   const plan = await mountCorrected('慰问职工不少于12人次，编印简报4期。', { value: 15 }, { value: 6 })
   const { editor, correction } = plan
-  await editor.readings('≥15人次').click()
+  await editor.selectAfter('慰问')
+  await plan.openFieldsAtCursor()
   await correction.text('自动识别：不少于12人次').waitFor()
   expect(await violations(correction.root)).toEqual([])
   await correction.button('目标值恢复自动识别').click()
   await correction.save()
   await expectReadings(plan, '≥12人次', '6期')
 
-  await plan.correctValue('6期', '8')
+  await plan.chips.set('编印简报', '6期', '8')
   await editor.block('慰问职工不少于12人次，编印简报8期。').waitFor()
-  await expect.poll(() => editor.chipRows().count()).toBe(0)
+  await expect.poll(() => editor.readingLabels()).toEqual(['≥12人次', '8期'])
 })
 
-test('[T9] on a phone, closing the form leaves the text unfocused, so the keyboard stays closed', async () => {
+test('[T9] on a phone, closing a chip’s editor leaves the text unfocused, so the keyboard stays closed', async () => {
   const doc = docOfFile(withGoal('慰问职工12人次。'))
   correctIn(doc, correctable(doc)[0], { value: 15 })
   const plan = await mount(doc, PHONE)
-  const { editor, correction } = plan
-  await editor.readings('15人次').tap()
-  await correction.cancelButton.tap()
-  await expect.poll(() => editor.readings().and(editor.find(':focus')).allTextContents()).toEqual(['15人次'])
+  const { editor, chips } = plan
+  await chips.chip('慰问职工', '15人次').tap()
+  await chips.input.waitFor()
   expect(await violations(plan.page)).toEqual([])
+  await chips.button('取消').tap()
+  await chips.root.waitFor({ state: 'detached' })
+  expect(await editor.hasFocus()).toBe(false)
 
-  // A new value is written in the sentence, so the chip disappears.
-  await plan.press('Enter')
-  await correction.input('figure').fill('18')
-  await correction.saveButton.tap()
-  await correction.root.waitFor({ state: 'hidden' })
+  // A new value is written in the sentence.
+  await chips.chip('慰问职工', '15人次').tap()
+  await chips.input.fill('18')
+  await chips.button('保存').tap()
+  await chips.root.waitFor({ state: 'detached' })
   await expect.poll(() => editor.readingLabels()).toEqual(['18人次'])
   await expect.poll(() => editor.hasFocus()).toBe(false)
 })
@@ -186,16 +196,14 @@ test.each([
   [390, 700],
   [1024, 500],
 ])('[soak] a long form keeps its buttons in view at %i × %i', async (width, height) => {
-  const { editor, blockFields, correction } = await mount(
-    '2026年工作计划\n一、月程安排\n三月份：\n1、双周五下午打太极拳',
-    {
-      width,
-      height,
-      touch: true,
-    },
-  )
+  const plan = await mount('2026年工作计划\n一、月程安排\n三月份：\n1、双周五下午打太极拳', {
+    width,
+    height,
+    touch: true,
+  })
+  const { editor, correction } = plan
   await editor.readings('双周五下午').tap()
-  await blockFields.tap()
+  await plan.openFieldsAtCursor()
   await expect.poll(() => isReachable(correction.saveButton)).toBe(true)
   // No field shows below the buttons.
   const [actions, form] = [await boxOf(correction.actions), await boxOf(correction.root)]
@@ -212,24 +220,23 @@ test.each([
   ['click', {}],
   ['tap', PHONE],
 ] as const)(
-  'a %s on marked words places the cursor, and the line’s button opens the form',
+  'a %s on marked words places the cursor, and the line menu opens the form',
   async (how, device) => {
     const plan = await mount(withGoal('慰问职工不少于12人次，由王芳负责。'), device)
-    const { editor, correction, blockFields } = plan
+    const { editor, correction } = plan
     await expect.poll(() => editor.markedWords().allInnerTexts()).toEqual(['不少于12人次', '王芳'])
-    await expect.poll(() => editor.chipRows().count()).toBe(0)
     const { width } = await boxOf(editor.readings('≥12人次'))
     await editor.readings('≥12人次')[how]({ position: { x: width / 2, y: 10 } })
-    await blockFields.waitFor()
+    await editor.cursorSettled()
     expect(await correction.root.count()).toBe(0)
     await plan.type('3')
     await expectReadings(plan, '≥312人次')
-    await blockFields[how]()
+    await plan.openFieldsAtCursor()
     await expect.poll(() => correction.input('figure').inputValue()).toBe('不少于312人次')
   },
 )
 
-test('[soak] of two goals in one clause, the button opens the one whose figure has the cursor', async () => {
+test('[soak] of two goals in one clause, the line menu opens the one whose figure has the cursor', async () => {
   const plan = await mount(withGoal('举办讲座4场120人次。'))
   await plan.openFields('120人次')
   await expect.poll(() => plan.correction.input('figure').inputValue()).toBe('120人次')
@@ -244,12 +251,12 @@ test('the form stays on the sheet, also where it fits neither above nor below it
   expect(form.x + form.width).toBeLessThanOrEqual(text.x + text.width + 1)
 })
 
-test('text typed as soon as a chip’s form gives the focus back goes to the end of its block', async () => {
-  const { editor, correction } = await mountCorrected('慰问困难教职工不少于12人次，年底前完成。', {
+test('text typed as soon as a chip’s editor gives the focus back goes to the end of its block', async () => {
+  const { editor, chips } = await mountCorrected('慰问困难教职工不少于12人次，年底前完成。', {
     value: 15,
   })
-  await editor.readings('≥15人次').click()
-  await correction.root.locator('input:focus').waitFor()
+  await chips.open('慰问困难', '≥15人次')
+  await chips.root.locator('input:focus').waitFor()
   await editor.root.evaluate((root: HTMLElement) => {
     root.focus()
     document.execCommand('insertText', false, '：每季度三人')

@@ -10,11 +10,11 @@ test.each([
   ['a desk', {}],
   ['a phone', PHONE],
 ])(
-  '[variant %$] on %s, a total that is typed after 填写总额… leaves the rate as it is',
+  '[variant %$] on %s, a total that is typed after 另填金额… leaves the rate as it is',
   async (_name, options) => {
     const plan = await mountTable('2027年工作计划\n一、月度安排\n六月份：\n1、中秋节慰问，人均200元', options)
     const { table } = plan
-    await table.decideSum('200元', '填写总额…')
+    await table.decideSum('200元', '另填金额…')
     await plan.type('17200')
     const total = table.popover.root.getByRole('textbox', { name: '这笔经费的总额' })
     expect([await hasFocus(total), await total.inputValue()]).toEqual([true, '17200'])

@@ -26,9 +26,9 @@ test('插入 adds a goal at the cursor by keyboard, keeps what it cannot read as
   await expect
     .poll(async () => (await editor.lines())[3])
     .toBe('改善休息室（目标：2台冰箱；完成时限：有空时（9月）；负责人：劳动和社会保障科）')
-  await plan.blockFields
-    .and(plan.button('填写这一项的内容：2台冰箱、有空时（9月）、劳动和社会保障科'))
-    .waitFor()
+  await expect
+    .poll(() => plan.chips.of('改善休息室'))
+    .toEqual([expect.stringMatching(/^2台.*有空时（9月） \| 劳动和社会保障科/u)])
   expect(await violations(plan.page)).toEqual([])
   await plan.press('ControlOrMeta+z')
   await expect.poll(() => editor.content()).not.toContain('改善休息室')
@@ -77,7 +77,7 @@ test('in 建议模式, a field and a new item become suggestions', async () => {
   const { editor, correction: form, suggesting, comments } = plan
   await suggesting.start()
   await editor.clickEnd('发展新会员')
-  await plan.blockFields.click()
+  await plan.openFieldsAtCursor()
   await form.input('amount').fill('500')
   await form.save()
   await suggesting.click('插入')
@@ -99,9 +99,9 @@ const inMarch = (item: string): string =>
 
 test('each field shows its reading while it is typed, and the form shows the sentence', async () => {
   const plan = await mount(inMarch('走访'))
-  const { editor, correction: form, blockFields, table } = plan
+  const { editor, correction: form, table } = plan
   await editor.clickEnd('走访')
-  await blockFields.click()
+  await plan.openFieldsAtCursor()
   await form.input('amount').fill('100元×40人')
   await form.text('= 4,000元').waitFor()
   await form.input('amount').fill('300元/人')
@@ -121,20 +121,17 @@ test('each field shows its reading while it is typed, and the form shows the sen
   await expect.poll(() => form.sentence.innerText()).toBe('走访（频次：每月三次；经费：据实列支）')
   expect(await violations(form.root)).toEqual([])
   await form.save()
-  await blockFields.and(plan.button(/据实列支/u)).waitFor()
+  await plan.chips.chip('走访', '据实列支').waitFor()
   await table.openPanel()
   await table.row('走访').text('据实列支').waitFor()
 })
 
 test('[soak] the form says why a sum is in doubt, until the budget is stated', async () => {
-  const {
-    editor,
-    blockFields,
-    correction: form,
-  } = await mount(`${PLAN}\n四、其他\n5月举办义卖，预计收入900元。`)
+  const plan = await mount(`${PLAN}\n四、其他\n5月举办义卖，预计收入900元。`)
+  const { editor, correction: form } = plan
   await editor.clickEnd('举办义卖')
-  await expect.poll(() => blockFields.getAttribute('data-open')).toBe('true')
-  await blockFields.click()
+  await expect.poll(() => plan.chips.dashed()).toEqual(['900元？'])
+  await plan.openFieldsAtCursor()
   const question = form.text(/“900元”是这项工作的全部经费吗/u)
   await question.waitFor()
   await form.input('amount').fill('200')
@@ -169,14 +166,14 @@ test('[soak] a click on a paragraph, or on an underline, saves the open form', a
 
 test('[soak] a value that cannot leave its sentence is cleared by a field, and the form shows it as empty', async () => {
   const plan = await mount(inMarch('举办讲座，经费控制在3000元以内并张榜公布'))
-  const { editor, blockFields, correction: form } = plan
+  const { editor, correction: form } = plan
   await plan.openFields('3000元')
   await form.input('owners').fill('王芳')
   await form.input('amount').fill('')
   await form.save()
   await editor.block('举办讲座，经费控制在3000元以内并张榜公布（负责人：王芳；经费：—）').waitFor()
   await editor.clickEnd('举办讲座')
-  await blockFields.click()
+  await plan.openFieldsAtCursor()
   await expect.poll(() => form.input('amount').inputValue()).toBe('')
 })
 
@@ -192,14 +189,11 @@ test('[soak] a bare figure is the whole sum, and 保留原句 leaves the sentenc
   await editor.block('建成母婴室2间，经费3万元（经费：12,500元）。').waitFor()
 })
 
-test('[soak] the margin opens the goal at the cursor, whose owner is no other goal’s', async () => {
-  const {
-    editor,
-    blockFields,
-    correction: form,
-  } = await mount('2027年工作计划\n一、措施\n建成职工书屋2个。建成户外驿站3个。')
+test('[soak] the line menu opens the goal at the cursor, whose owner is no other goal’s', async () => {
+  const plan = await mount('2027年工作计划\n一、措施\n建成职工书屋2个。建成户外驿站3个。')
+  const { editor, correction: form } = plan
   await editor.clickEnd('建成职工书屋')
-  await blockFields.click()
+  await plan.openFieldsAtCursor()
   await form.input('owners').fill('王芳')
   await form.save()
   await editor.block('建成职工书屋2个。建成户外驿站3个（本项负责人：王芳）。').waitFor()
@@ -209,20 +203,20 @@ test('comments keep their words when a save rewords a sentence, or moves an item
   const plan = await mount(
     '2027年工作计划\n一、措施\n建成职工书屋2个。建成户外驿站3个。\n二、月程安排\n三月份：\n1、走访困难职工\n五月份：\n1、体检',
   )
-  const { editor, comments, blockFields, correction: form } = plan
+  const { editor, comments, correction: form } = plan
   await comments.add('户外驿站', '选址定了吗')
   await comments.thread('选址').root.waitFor()
   await comments.add('困难职工', '名单由谁提供')
   await comments.thread('名单').root.waitFor()
 
   await editor.clickEnd('建成职工书屋')
-  await blockFields.click()
+  await plan.openFieldsAtCursor()
   await form.input('figure').fill('4')
   await form.input('owners').fill('王芳')
   await form.save()
   await expect.poll(() => editor.content()).toContain('建成户外驿站4个（本项负责人：王芳）。')
   await editor.clickEnd('走访')
-  await blockFields.click()
+  await plan.openFieldsAtCursor()
   await form.setMonth('7月', true)
   await form.setMonth('3月', false)
   await form.input('amount').fill('500')
@@ -235,7 +229,7 @@ test('[soak] a form stays by its block when a colleague adds a paragraph above',
   const plan = await mount(PLAN)
   const colleague = await plan.openAs('member')
   await plan.editor.clickEnd('发展新会员')
-  await plan.blockFields.click()
+  await plan.openFieldsAtCursor()
   await plan.correction.focusedInput.waitFor()
   const { x } = await boxOf(plan.correction.root)
   await colleague.editor.clickEnd('工作目标')
@@ -257,18 +251,3 @@ test('[soak] on a phone, a field in another cell is written there', async () => 
   await form.button('保存').click()
   await expect.poll(() => editor.content()).toMatch(/组织春游（经费：500元）\s*陈静/u)
 })
-
-test.each([1440, 1024, 800])(
-  '[variant %$] at %i px, the way into the fields is on the page and beside the text',
-  async (width) => {
-    const { editor, blockFields, page } = await mount(
-      inMarch('走访（负责人：劳动和社会保障科；经费：500元）'),
-      { width },
-    )
-    await editor.clickEnd('走访')
-    const [control, line] = [await boxOf(blockFields), await boxOf(editor.block('走访'))]
-    expect(control.x).toBeGreaterThanOrEqual(line.right)
-    expect(control.right).toBeLessThanOrEqual((await boxOf(page.locator('.sheet'))).right)
-    await expect.poll(() => blockFields.innerText()).toBe('')
-  },
-)

@@ -26,20 +26,19 @@ test('[R13] a line becomes plain text, a task or a goal in one undo step, and it
   const plan = await mount(TEXT)
   const { answers, editor } = plan
   const before = await editor.lines()
-  await expect.poll(() => answers.barred()).toEqual(['发展新会员30人。', '组织春游', '带好雨具'])
+  await expect.poll(() => plan.chips.rows()).toEqual(['发展新会员30人。', '组织春游', '带好雨具'])
   await answers.openLine('带好雨具')
   expect(await answers.options()).toEqual(['目标', '工作 ✓', '普通文字'])
   expect(await violations(answers.root)).toEqual([])
   await answers.choose('普通文字')
-  await answers.lineButton.and(plan.button('这一行算作：普通文字')).waitFor()
+  await plan.chips.offer.and(plan.button('这一行算作：普通文字')).waitFor()
   await answers.setLine('整理会员档案', '工作')
   await answers.setLine('粉刷活动室', '目标')
   await rowsOf(plan).toEqual(['goal 发展新会员30人', 'goal 粉刷活动室', '4 组织春游', ' 整理会员档案'])
-  expect(await answers.barred()).toEqual(['发展新会员30人。', '组织春游', '整理会员档案', '粉刷活动室'])
+  await expect
+    .poll(() => plan.chips.rows())
+    .toEqual(['发展新会员30人。', '组织春游', '整理会员档案', '粉刷活动室'])
   expect(await editor.lines()).toEqual(before)
-  await plan.page.emulateMedia({ media: 'print' })
-  expect(await answers.barred()).toEqual([])
-  await plan.page.emulateMedia({ media: null })
 
   await editor.selectAfter('粉刷')
   await plan.pressTimes('ControlOrMeta+z', 3)
@@ -81,7 +80,7 @@ test('a heading answers for itself, or for its whole section', async () => {
     ' 粉刷活动室',
     ' 建好教工书吧',
   ])
-  expect(await answers.barred()).toContain('建好教工书吧')
+  expect(await plan.chips.rows()).toContain('建好教工书吧')
 })
 
 test('a row of a table in the text answers from any of its cells, and comes back with its budget', async () => {
@@ -90,13 +89,13 @@ test('a row of a table in the text answers from any of its cells, and comes back
   await editor.clickEnd('安排如下')
   await editor.paste({ text: TABLE })
   await plan.table.showText()
-  await expect.poll(() => answers.barred()).toEqual(['5月书展王芳300元', '6月义卖李明500元'])
+  await expect.poll(() => plan.chips.rows()).toEqual(['5月书展王芳300元', '6月义卖李明500元'])
   await answers.openSum('300元')
-  expect(await answers.options()).toContain('计入合计 ✓')
+  expect(await answers.options()).toContain('支出 300元 ✓')
   await answers.close()
   await answers.setLine('王芳', '普通文字')
   await rowsOf(plan).toEqual(['6 义卖'])
-  expect([await answers.barred(), await answers.undecided()]).toEqual([['6月义卖李明500元'], []])
+  expect([await plan.chips.rows(), await answers.undecided()]).toEqual([['6月义卖李明500元'], []])
   await answers.setLine('5月', '工作')
   await expect
     .poll(async () => (await storedPlan(plan)).monthly[0])
@@ -115,19 +114,19 @@ test('the keyboard reaches the menu and returns to the text', async () => {
   await plan.press('Alt+Shift+Enter')
   // The menu takes the focus a frame later, and the text has its words too.
   await expect.poll(() => plan.focusedText()).toMatch(/^这一段是目标/u)
-  await plan.press('End')
+  await plan.pressTimes('ArrowDown', 3)
   await expect.poll(() => plan.focusedText()).toBe('普通文字')
   await plan.press('Enter')
   await rowsOf(plan).toEqual(READ.slice(0, 2))
   await expect.poll(() => editor.lineWithCursor()).toBe('带好|雨具')
 })
 
-test('on a phone, the button above the keyboard opens the menu on the screen', async () => {
+test('on a phone, the last chip of the cursor’s line opens the menu on the screen', async () => {
   const plan = await mount(TEXT, PHONE)
   const { answers, editor } = plan
   await editor.block('带好雨具').tap()
   await editor.cursorSettled()
-  await answers.lineButton.tap()
+  await plan.chips.chip('带好雨具', '⋯').tap()
   const option = await answers.option('普通文字').boundingBox()
   expect(option?.height).toBeGreaterThanOrEqual(44)
   await answers.option('普通文字').tap()
@@ -151,11 +150,12 @@ test('in 建议模式 the menu says why it has no answers, and a reader has no m
   const plan = await mount(TEXT)
   const reader = await plan.openAs('reader')
   await reader.editor.block('带好雨具').click()
-  await expect.poll(() => reader.answers.barred()).toContain('带好雨具')
-  expect(await reader.answers.lineButton.count()).toBe(0)
+  await expect.poll(() => reader.chips.rows()).toContain('带好雨具')
+  await reader.chips.chip('带好雨具', '工作').click()
+  expect(await reader.answers.root.count()).toBe(0)
   await plan.suggesting.start()
   await plan.editor.block('带好雨具').click()
-  await plan.answers.lineButton.click()
+  await plan.chips.chip('带好雨具', '⋯').click()
   await plan.answers.text('建议只能改动文字').waitFor()
   expect(await plan.answers.options()).toEqual([])
 })

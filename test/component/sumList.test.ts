@@ -35,7 +35,7 @@ test('[R14] on a phone, each sum becomes the budget, is corrected or is left out
 
   await plan.press('Enter')
   await table.settledSum('上级补助').click('更改…')
-  await plan.page.getByRole('menuitemradio', { name: '计入合计' }).click()
+  await plan.page.getByRole('menuitemradio', { name: '支出' }).click()
   await expect.poll(() => table.total.textContent()).toContain('9,200元')
 })
 

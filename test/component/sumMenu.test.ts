@@ -24,29 +24,31 @@ const EN = { language: 'en' } as const
 
 const costsOf = (plan: MountedPlan) =>
   expect.poll(async () => (await storedPlan(plan)).costs?.map(({ amount }) => amount.value) ?? [])
-const amber = (plan: MountedPlan) =>
+const dashed = (plan: MountedPlan) =>
   expect.poll(async () => (await plan.answers.undecided()).map((words) => /£[\d,]+/u.exec(words)?.[0]))
 
-test('[R14] an amber sum takes each answer from the text, shows it, and gives it back in one undo step', async () => {
+test('[R14] a dashed sum takes each answer from the text, shows it, and gives it back in one undo step', async () => {
   const plan = await mount(TEXT, EN)
   const { answers, editor } = plan
   const before = await editor.lines()
-  await amber(plan).toEqual(SUMS)
-  await answers.openSum('£720')
-  expect(await answers.options()).toEqual(['Counts', 'Total budget', 'Subtotal', 'Not counted'])
+  await dashed(plan).toEqual(SUMS)
+  await plan.chips.open('Floodlights', '£720?')
+  await expect
+    .poll(() => answers.options())
+    .toEqual(['A cost of £720', 'Income of £720', 'Not counted', 'Total budget', 'Subtotal'])
   expect(await violations(answers.root)).toEqual([])
-  await answers.choose('Counts')
+  await answers.choose('A cost of £720')
   await answers.setSum('£2,000', 'Total budget')
   await answers.setSum('£75', 'Not counted')
   await answers.setSum('£400', 'Subtotal')
-  await amber(plan).toEqual(['£3,100', '£940', '£140'])
+  await dashed(plan).toEqual(['£3,100', '£940', '£140'])
   await expect
     .poll(() => storedPlan(plan))
     .toMatchObject({
       costs: [{ quote: '£720' }],
       budget: { stated: { amount: { value: 2000 } }, subtotals: [{ quote: '£400' }] },
     })
-  expect(await answers.barred()).toContain('Floodlights: £720')
+  expect(await plan.chips.rows()).toContain('Floodlights: £720')
   expect(await editor.lines()).toEqual(before)
 
   await answers.openLine('second signature')
@@ -55,19 +57,15 @@ test('[R14] an amber sum takes each answer from the text, shows it, and gives it
   await answers.close()
   await expect.poll(() => editor.hasFocus()).toBe(true)
   await plan.pressTimes('ControlOrMeta+z', 4)
-  await amber(plan).toEqual(SUMS)
+  await dashed(plan).toEqual(SUMS)
 })
 
 test('a click in a sum leaves the cursor there, so that its figure can be typed', async () => {
   const plan = await mount(TEXT, EN)
-  await plan.editor.block('Nets').click()
-  await plan.editor.cursorSettled()
-  expect(await plan.answers.sumButton.count()).toBe(0)
   await plan.editor.find('.sum', '£140').click()
-  await plan.answers.sumButton.waitFor()
   await plan.press('End', 'Backspace', '5')
   await plan.editor.block('Nets: £145').waitFor()
-  expect(await plan.answers.sumButton.count()).toBe(0)
+  expect(await plan.answers.root.count()).toBe(0)
 })
 
 test.each([
@@ -84,7 +82,7 @@ test.each([
   await answers.section.checkbox('Nets').uncheck()
   await answers.section.confirm()
   await costsOf(plan).toEqual([720, 400])
-  await amber(plan).toEqual([])
+  await dashed(plan).toEqual([])
 })
 
 test('a rate and a bare figure are counted by what she enters or selects', async () => {
@@ -93,19 +91,19 @@ test('a rate and a bare figure are counted by what she enters or selects', async
   )
   const { answers, editor } = plan
   await answers.openSum('200元')
-  await answers.item('填写总额').click()
+  await answers.item('另填金额').click()
   await expect.poll(() => answers.total.evaluate((input) => input === document.activeElement)).toBe(true)
   await plan.type('很多', '')
   await plan.text('请写一个确定的金额').waitFor()
   await answers.total.fill('17200')
   await plan.press('Enter')
   await expect.poll(async () => (await storedPlan(plan)).monthly[0]?.amount?.value).toBe(17_200)
-  await amber(plan).toEqual([])
+  await dashed(plan).toEqual([])
 
   await editor.selectAfter('另花', '350')
   await answers.openSelection()
   await answers.item('350：不计入').click()
-  await answers.choose('计入合计')
+  await answers.choose('支出 350元')
   await costsOf(plan).toEqual([350])
 })
 
@@ -120,7 +118,7 @@ test('a sum that a colleague changes meanwhile is not answered, alone or with it
   }
   await answers.openSum('£720')
   await retype('Floodlights', 'Grant received')
-  await answers.option('Counts').click()
+  await answers.option('A cost of £720').click()
   await answers.alert().getByText('just been edited').waitFor()
   await answers.close()
 
@@ -138,7 +136,7 @@ test('a row of the table leads to the menu of its sum, and the keyboard stays in
   const plan = await mountTable()
   const { table, answers } = plan
   await table.row('春节送温暖').choose('6000元：计入合计')
-  await expect.poll(() => answers.options()).toContain('计入合计 ✓')
+  await expect.poll(() => answers.options()).toContain('支出 6,000元 ✓')
   await answers.choose('不计入')
   await expect.poll(() => table.total.textContent()).toContain('4,500元')
   await rowsOf(plan).toContain('2 春节送温暖')

@@ -100,7 +100,7 @@ test('Enter after a new cost opens the next, and the costs are added to the task
 test('[soak] a sum that was only partly read is typed from the list', async () => {
   const plan = await mountTable('2027年工作计划\n一、经费预算\n饮水：80元/5桶/周')
   const { table } = plan
-  await table.decideSum('80元', '填写总额…')
+  await table.decideSum('80元', '另填金额…')
   const input = table.popover.root.getByRole('textbox')
   await input.press('Enter')
   await table.popover.root.getByText('请写一个确定的金额').waitFor()
@@ -125,7 +125,7 @@ test('[soak] a sum in an unknown currency is counted only by typing it, also aft
   await table.decideSum('5,000', 'Not counted')
   await table.root.locator('.settled-sums summary').click()
   await table.settledSum('Hall').click('Change…')
-  const total = plan.page.getByRole('menuitem', { name: 'Enter the total…' })
+  const total = plan.page.getByRole('menuitem', { name: 'Another amount…' })
   await total.waitFor()
   expect(await plan.page.getByRole('menuitemradio').allInnerTexts()).toEqual(['Not counted'])
   await total.click()
@@ -139,7 +139,7 @@ test('[soak] a sum in an unknown currency is counted only by typing it, also aft
 test('[soak] a task’s sum that was only partly read is typed in its row', async () => {
   const plan = await mountTable('Plan 2027\nSchedule\nMay: Audit, £3 200', { language: 'en' })
   const { table } = plan
-  await table.decideSum('£3', 'Enter the total…')
+  await table.decideSum('£3', 'Another amount…')
   await table.popover.root.getByRole('textbox').fill('£3,200')
   await plan.press('Enter')
   await expect.poll(() => table.total.textContent()).toContain('£3,200')
@@ -149,7 +149,7 @@ test('[soak] a task’s sum that was only partly read is typed in its row', asyn
 
 test('[soak] counting a sum leaves its wrong arithmetic open until that is answered', async () => {
   const { table } = await mountTable('2027年工作计划\n一、其他事项\n车票：20张×40元=900元')
-  await table.decideSum('900元', '计入合计')
+  await table.decideSum('900元', '支出 900元')
   await table.button('合计没错').click()
   await table.button(/处待确认/u).waitFor({ state: 'detached' })
   expect(await table.total.textContent()).toContain('900元')

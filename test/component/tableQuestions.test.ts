@@ -62,7 +62,7 @@ test('[R14] the sum menu in a row counts a sum that may be its budget, or leaves
   )
   await table.row('Picnic').text('may be a rate').waitFor()
   expect(await table.leftovers.root.count()).toBe(0)
-  await table.decideSum('£45', 'Counts')
+  await table.decideSum('£45', 'A cost of £45')
   await expect.poll(() => table.focused()).toMatch(/^AGM.* title$/u)
   await expect.poll(() => table.total.textContent()).toContain('Planned £45')
   await table.decideSum('£5', 'Not counted')

@@ -29,10 +29,6 @@ export class SectionSums extends Region {
 
 /** Whichever of the two menus is open, in the text or in the table. */
 export class Answers extends Region {
-  /** The button of the cursor's line. Its name says what the line was read as. */
-  readonly lineButton = this.page.locator('.line-answer')
-  /** Appears at a sum that was clicked. */
-  readonly sumButton = this.page.locator('.answer-anchor > button')
   readonly section = new SectionSums(this.page)
   readonly total = this.page.locator('.form-popup input')
   private readonly editor = new Editor(this.page)
@@ -44,7 +40,12 @@ export class Answers extends Region {
   /** Opens the menu of the line that has these words. */
   async openLine(words: string): Promise<void> {
     await this.editor.selectAfter(words)
-    await this.lineButton.click()
+    await this.openAtCursor()
+  }
+
+  async openAtCursor(): Promise<void> {
+    await this.editor.cursorSettled()
+    await this.page.keyboard.press('Alt+Shift+Enter')
     await this.root.waitFor()
   }
 
@@ -54,19 +55,11 @@ export class Answers extends Region {
     await this.root.waitFor()
   }
 
+  /** Opens a sum's menu from that of its line. */
   async openSum(words: string): Promise<void> {
-    // A sum that is not underlined has no element of its own.
-    await this.editor.selectAfter('', words)
-    const [x, y] = await this.page.evaluate(() => {
-      const range = getSelection()?.getRangeAt(0)
-      range?.startContainer.parentElement?.scrollIntoView({ block: 'center' })
-      const { left, top, width, height } = range?.getBoundingClientRect() ?? new DOMRect()
-      return [left + width / 2, top + height / 2]
-    })
-    await this.editor.selectAfter(words)
-    await this.page.mouse.click(x, y)
-    await this.sumButton.click()
-    await this.root.waitFor()
+    await this.openLine(words)
+    await this.item(words).and(this.root.locator('[aria-haspopup]')).click()
+    await this.root.and(this.page.getByRole('menu', { name: words })).waitFor()
   }
 
   /** `group` tells a heading's answers from its section's. */
@@ -108,20 +101,8 @@ export class Answers extends Region {
     await this.root.waitFor({ state: 'detached' })
   }
 
-  /** The sums that are amber in the text. */
+  /** The sums that wait for an answer in the text. */
   undecided(): Promise<string[]> {
     return this.editor.find('.sum-undecided').allTextContents()
-  }
-
-  /** The lines and table rows that are drawn with a bar. */
-  barred(): Promise<string[]> {
-    return this.editor.find('> *, li > p, tr > :first-child').evaluateAll((all) =>
-      all
-        .filter((one) => {
-          const { boxShadow } = getComputedStyle(one)
-          return boxShadow !== 'none' && !boxShadow.includes('rgba(0, 0, 0, 0)')
-        })
-        .map((one) => (one.closest('tr') ?? one).textContent),
-    )
   }
 }

@@ -45,9 +45,9 @@ export class Editor extends Region {
     return this.find('.month-heading', text)
   }
 
-  /** What was read in the blocks, by its label (≥12人次): marked words, and chips where there are none. */
+  /** What was read in the blocks, by its label (≥12人次). */
   readings(label: Name = /./u): Locator {
-    return this.find('.reading, .chip').and(this.page.getByTitle(label))
+    return this.find('.reading').and(this.page.getByTitle(label))
   }
 
   readingLabels(label?: Name): Promise<string[]> {
@@ -61,16 +61,6 @@ export class Editor extends Region {
   /** The words that look like notes, because they are printed in the annex. */
   async notes(): Promise<string> {
     return (await this.find('.annex-note').allTextContents()).join('')
-  }
-
-  /** The container of a block's chips. */
-  chipRows(): Locator {
-    return this.find('.chips')
-  }
-
-  /** Chips that ask a question. */
-  questionChips(text?: Name): Locator {
-    return this.readings(text).and(this.find('.chip-open'))
   }
 
   pageBreaks(): Locator {
@@ -123,7 +113,10 @@ export class Editor extends Region {
 
   /** The block with this text, if a colleague's caret is at its start. */
   blockWithCaretAtStart(text: Name): Locator {
-    return this.page.locator('.tiptap > :has(> .collaboration-carets__caret:first-child)', { hasText: text })
+    return this.page.locator(
+      '.tiptap > :has(> .collaboration-carets__caret:is(:first-child, .row-chips + *))',
+      { hasText: text },
+    )
   }
 
   titles(): Promise<string[]> {
@@ -236,13 +229,27 @@ export class Editor extends Region {
 
   /** Puts the cursor at the end of the block with this text. */
   async clickEnd(text: Name): Promise<void> {
-    await this.block(text).click()
-    await this.page.keyboard.press('End')
+    await this.clickEdge(text, 'End')
   }
 
   async clickStart(text: Name): Promise<void> {
-    await this.block(text).click()
-    await this.page.keyboard.press('Home')
+    await this.clickEdge(text, 'Home')
+  }
+
+  private async clickEdge(text: Name, key: 'Home' | 'End'): Promise<void> {
+    const block = this.block(text)
+    // The middle of a paragraph may be one of its chips.
+    const hasChips = (await block.getAttribute('data-chips')) !== null
+    await block.click(hasChips ? { position: { x: 100, y: 16 } } : {})
+    await this.page.keyboard.press(key)
+    // Beside its chips a line may wrap, and the key stops at the wrap.
+    await block.evaluate(
+      (element, direction) => {
+        if (element.matches('[data-block], [data-chips], [data-list-line]'))
+          getSelection()?.modify('move', direction, 'paragraphboundary')
+      },
+      key === 'End' ? 'forward' : 'backward',
+    )
   }
 
   /** Waits until the editor's cursor is where the browser shows it. */

@@ -1,6 +1,7 @@
 import type { Locator, Page } from 'playwright-core'
 import { expect, vi } from 'vitest'
 import { Answers } from './answers.ts'
+import { Chips } from './chips.ts'
 import { focusedText } from './controls.ts'
 import { Editor } from './editor.ts'
 import { ImportDialog } from './importDialog.ts'
@@ -28,7 +29,7 @@ export class PlanPage extends Screens {
   readonly check = new CheckPanel(this.page)
   readonly correction = new CorrectionForm(this.page)
   /** Opens the fields of the entry at the cursor. Its name has their values. */
-  readonly blockFields = this.page.locator('.block-fields')
+  readonly chips = new Chips(this.page)
   readonly answers = new Answers(this.page)
   readonly prompts = new Region(this.page.locator('.plan-prompts'))
   /** The line below the text that says where fields are printed, and the same line in a dialog. */
@@ -99,7 +100,7 @@ export class PlanPage extends Screens {
   private snapshot(): Promise<unknown[]> {
     const { editor, table } = this
     const widgets = editor.readings().or(editor.monthHeadings())
-    return Promise.all([editor.lines(), widgets.allInnerTexts(), table.cells()])
+    return Promise.all([editor.lines(), widgets.allTextContents(), table.cells()])
   }
 
   /** Types lines with Enter between them. */
@@ -119,15 +120,22 @@ export class PlanPage extends Screens {
     return focusedText(this.page)
   }
 
-  /** Opens the form of what has this label: by its chip, or with the cursor in its words and the line's button. */
+  /** Opens the form of the entry at the cursor, from the line menu. */
+  async openFieldsAtCursor(): Promise<void> {
+    await this.answers.openAtCursor()
+    await this.answers.item(/全部[内內]容|all fields/u).click()
+  }
+
+  /** Opens the form of the entry whose marked words have this label. */
   async openFields(label: Name): Promise<void> {
     const reading = this.editor.readings(label).first()
-    const isChip = await reading.evaluate((element) => element.matches('.chip'))
+    await reading.waitFor({ state: 'attached' })
+    // A folded label unfolds with the cursor in its line.
+    if (!(await reading.isVisible())) {
+      await reading.locator('xpath=ancestor::p').click({ position: { x: 60, y: 12 } })
+    }
     await reading.click()
-    if (isChip) return
-    // The editor hears of a click one task late, and until then the button is the previous line's.
-    await this.editor.cursorSettled()
-    await this.blockFields.click()
+    await this.openFieldsAtCursor()
   }
 
   /** Opens a reading's form and saves another figure. */

@@ -27,7 +27,8 @@ function holdWhilePressed(view: EditorView): boolean {
       const own = view.isDestroyed ? undefined : key.getState(view.state)
       if (!own) return
       own.isHeld = false
-      if (own.decorations.find()[0]?.from !== lineOf(view.state)) view.dispatch(view.state.tr.setMeta(key, true))
+      if (own.decorations.find()[0]?.from !== lineOf(view.state))
+        view.dispatch(view.state.tr.setMeta(key, true))
     })
   }
   for (const type of ['mouseup', 'dragend', 'keydown', 'contextmenu'])

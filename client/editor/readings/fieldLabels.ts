@@ -16,7 +16,11 @@ export type FieldLabel = {
 }
 
 /** The label of a field's value, or else of the words that it was kept as. */
-function fieldLabels(entry: Goal | MonthlyItem, field: CorrectableField, value?: string | null): FieldLabel[] {
+function fieldLabels(
+  entry: Goal | MonthlyItem,
+  field: CorrectableField,
+  value?: string | null,
+): FieldLabel[] {
   const words = value ?? typedFieldWords(entry, LABELLED_AS[field])
   return words ? [{ words, field }] : []
 }

@@ -22,7 +22,12 @@ function draw({ state }: EditorView, block: BlockId, words: string, subtotal: st
 const stopEvent = ({ target }: Event): boolean => target instanceof HTMLElement && target.isContentEditable
 
 /** The heading above a month's items. `block` is the first of them. */
-export const monthHeadingWidget = (position: number, block: BlockId, words: string, subtotal = ''): Decoration =>
+export const monthHeadingWidget = (
+  position: number,
+  block: BlockId,
+  words: string,
+  subtotal = '',
+): Decoration =>
   Decoration.widget(position, (view) => draw(view, block, words, subtotal), {
     side: -1,
     key: `month ${block} ${words} ${subtotal}`,

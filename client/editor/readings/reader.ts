@@ -65,7 +65,8 @@ export const ReaderExtension = Extension.create({
           const [own, sums] = [shownReadings(plan, block.id), sumMarksOf(plan).get(block.id) ?? []]
           const [notes, chips] = [hasAnnex ? notesOf(plan, block) : null, planChips?.ofBlock(block)]
           return {
-            inside: chips || own.length + sums.length > 0 ? decorateLine(node, own, notes, sums, chips) : undefined,
+            inside:
+              chips || own.length + sums.length > 0 ? decorateLine(node, own, notes, sums, chips) : undefined,
             attributes: chips?.attributes,
             subtotal: planChips?.subtotals.get(block.id),
           }

@@ -50,4 +50,6 @@ export const readingDecorations = (node: Node, text: string, readings: readonly 
 
 /** A label that opens its block, as in 目标：发展会员30人, introduces the sentence itself. */
 export const tailDecorations = (text: string): Decoration[] =>
-  tailsIn(text).flatMap(({ start, end }) => (start > 0 ? Decoration.inline(start, end, { class: 'tail' }) : []))
+  tailsIn(text).flatMap(({ start, end }) =>
+    start > 0 ? Decoration.inline(start, end, { class: 'tail' }) : [],
+  )

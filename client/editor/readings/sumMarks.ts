@@ -12,15 +12,17 @@ const markOf = ({ start, quote }: Sum, state: SumMark['state']): SumMark => ({
 })
 
 /** By block. A sum that she left out has no mark, and the counted budget of an entry has that of its field. */
-export const sumMarksOf = memoizeWeak(({ costs = [], income = [], budget }: Plan): ReadonlyMap<unknown, SumMark[]> => {
-  const marks = new Map<unknown, SumMark[]>()
-  const add = (sum: Sum, state: SumMark['state']): void =>
-    void marks.set(sum.block, [...(marks.get(sum.block) ?? []), markOf(sum, state)])
-  const { stated, subtotals = [], leftOut = [] } = budget ?? {}
-  for (const sum of [...costs, ...income, ...subtotals, ...(stated ? [stated] : [])]) add(sum, 'settled')
-  for (const sum of leftOut) if (!sum.isDecided) add(sum, 'undecided')
-  return marks
-})
+export const sumMarksOf = memoizeWeak(
+  ({ costs = [], income = [], budget }: Plan): ReadonlyMap<unknown, SumMark[]> => {
+    const marks = new Map<unknown, SumMark[]>()
+    const add = (sum: Sum, state: SumMark['state']): void =>
+      void marks.set(sum.block, [...(marks.get(sum.block) ?? []), markOf(sum, state)])
+    const { stated, subtotals = [], leftOut = [] } = budget ?? {}
+    for (const sum of [...costs, ...income, ...subtotals, ...(stated ? [stated] : [])]) add(sum, 'settled')
+    for (const sum of leftOut) if (!sum.isDecided) add(sum, 'undecided')
+    return marks
+  },
+)
 
 /** Stays the same while the marks do. */
 export const keyOfSums = (marks: readonly SumMark[]): string =>

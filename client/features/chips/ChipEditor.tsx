@@ -77,7 +77,9 @@ export function ChipEditor(props: Props): ReactNode {
   const heading = useMessages(chipWords).fields[column]
   const { noted } = useMessages(commonWords)
   const [rows] = useState(() => rowsIn(typed))
-  const row = rows.find(({ block, kind, index }) => block === ref.block && kind === ref.kind && index === ref.index)
+  const row = rows.find(
+    ({ block, kind, index }) => block === ref.block && kind === ref.kind && index === ref.index,
+  )
   const title = row?.cells.title ?? ''
   const cell = { editor, label: title ? noted(heading, title) : heading }
   const latest = (wanted: readonly ShownRow[]): (ShownRow | undefined)[] => {
@@ -97,6 +99,12 @@ export function ChipEditor(props: Props): ReactNode {
     </>
   )
   return (
-    <CellEditor journal={journal} content={{ ...own, preview }} isOpen onOpen={() => undefined} onClose={onClose} />
+    <CellEditor
+      journal={journal}
+      content={{ ...own, preview }}
+      isOpen
+      onOpen={() => undefined}
+      onClose={onClose}
+    />
   )
 }

@@ -46,10 +46,18 @@ type Props = {
 }
 
 /** False if the row has got an owner, or other words, since the name was offered. */
-function acceptOwner({ editor, chipsOf }: Props, typed: TypedPlanState, offer: ChipAction & { type: 'owner' }): boolean {
+function acceptOwner(
+  { editor, chipsOf }: Props,
+  typed: TypedPlanState,
+  offer: ChipAction & { type: 'owner' },
+): boolean {
   const { row: entry, names: owners } = offer
   const block = readingAt(typed.plan, entry) && typed.blocks.find(({ id }) => id === entry.block)
-  const offers = block ? chipsOf(typed).linesOf(block).flatMap(({ chips }) => chips) : []
+  const offers = block
+    ? chipsOf(typed)
+        .linesOf(block)
+        .flatMap(({ chips }) => chips)
+    : []
   if (!offers.some(({ action }) => JSON.stringify(action) === JSON.stringify(offer))) return false
   const refused = runOperations(editor, [{ type: 'set', entry, changes: { owners }, keepsSentence: true }])
   planStoreOf(editor).flush()
@@ -81,7 +89,8 @@ export function ChipTools(props: Props): ReactNode {
   const act = (action: ChipAction, place: SheetPlace): void => {
     const typed = typedPlanOf(editor.state)
     if (!typed) return
-    if (action.type !== 'form' && action.type !== 'owner') return open(requestOf(editor, typed, action, place))
+    if (action.type !== 'form' && action.type !== 'owner')
+      return open(requestOf(editor, typed, action, place))
     setRequest(null)
     if (action.type === 'form') return requestFix(cursorElement(editor), action.row, null)
     if (acceptOwner(props, typed, action)) setStatus(answered)
@@ -120,7 +129,8 @@ export function ChipTools(props: Props): ReactNode {
     editor,
     anchor,
     // An item may have opened a cell or a form, which keeps the focus.
-    finalFocus: () => !isTouch() && !document.querySelector('.chip-anchor form, .fix-popup') && editor.view.dom,
+    finalFocus: () =>
+      !isTouch() && !document.querySelector('.chip-anchor form, .fix-popup') && editor.view.dom,
     onAnswered: () => setStatus(answered),
     onClose: close,
   }

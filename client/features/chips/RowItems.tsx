@@ -49,7 +49,9 @@ export function RowItems(props: Props): ReactNode {
           {label}
         </MenuItem>
       ))}
-      {row.kind !== 'cost' && <MenuItem onClick={() => onAction({ type: 'form', row })}>{allFields}</MenuItem>}
+      {row.kind !== 'cost' && (
+        <MenuItem onClick={() => onAction({ type: 'form', row })}>{allFields}</MenuItem>
+      )}
     </>
   )
 }

@@ -27,7 +27,12 @@ export function TextChips({ editor, journal, editable }: Props): ReactNode {
     }),
   )
   const chipsOf = useMemo(
-    () => createChipSource({ colours: new Map(JSON.parse(people) as [string, string][]), asks: editable, language }),
+    () =>
+      createChipSource({
+        colours: new Map(JSON.parse(people) as [string, string][]),
+        asks: editable,
+        language,
+      }),
     [people, editable, language],
   )
   useEffect(() => {

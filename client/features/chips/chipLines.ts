@@ -34,7 +34,11 @@ function entryWith({ sum, state }: ChipSum, entries: readonly EntryFacts[]): Ent
   )
 }
 
-export function chipLinesOf(block: Block, entries: readonly EntryFacts[], sums: readonly ChipSum[]): ChipLine[] {
+export function chipLinesOf(
+  block: Block,
+  entries: readonly EntryFacts[],
+  sums: readonly ChipSum[],
+): ChipLine[] {
   const byEntry = Map.groupBy(sums, (sum) => entryWith(sum, entries))
   const apart = byEntry.get(undefined) ?? []
   const costs = apart.filter(({ state }) => state === 'cost')
@@ -48,7 +52,9 @@ export function chipLinesOf(block: Block, entries: readonly EntryFacts[], sums: 
     const own = (byEntry.get(facts) ?? []).map((sum) => sumChip(sum))
     // An empty chip would take the place of the sum that she is asked about.
     const isAsked = own.some(({ look }) => look === 'asks')
-    const fields = entryChips(facts).filter(({ look, slot }) => !isAsked || slot !== 'money' || look !== 'empty')
+    const fields = entryChips(facts).filter(
+      ({ look, slot }) => !isAsked || slot !== 'money' || look !== 'empty',
+    )
     const [chips, menu] = [[...fields, ...own], menuOf(quoteSpan(entry))]
     const name = chips.every(({ look }) => look === 'empty') ? [kindChip(kind, menu)] : []
     return { start: entry.start, title: cells.title, chips: [...name, ...chips, moreChip(kind, menu)] }
@@ -56,7 +62,13 @@ export function chipLinesOf(block: Block, entries: readonly EntryFacts[], sums: 
   const ofSums = apart.map((own) => {
     const { sum, state } = own
     const more = moreChip(state === 'cost' ? state : 'plain', menuOf(spanOfSum(sum)))
-    return { start: sum.start, title: sum.title, chips: [...sumKindChip(own), sumChip(own, costs.indexOf(own)), more] }
+    return {
+      start: sum.start,
+      title: sum.title,
+      chips: [...sumKindChip(own), sumChip(own, costs.indexOf(own)), more],
+    }
   })
-  return [...ofEntries, ...ofSums].sort((a, b) => a.start - b.start).map(({ title, chips }) => ({ title, chips }))
+  return [...ofEntries, ...ofSums]
+    .sort((a, b) => a.start - b.start)
+    .map(({ title, chips }) => ({ title, chips }))
 }

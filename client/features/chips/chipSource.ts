@@ -42,7 +42,8 @@ function cellLines(typed: TypedPlanState, block: Block, sums: readonly ChipSum[]
   const chips: RowChip[] = sums.filter(({ state }) => state === 'undecided').map((sum) => sumChip(sum))
   const isLast = blocksOfLine(typed, block.id).at(-1) === block
   const [kind, other] = new Set(isLast ? rowsByBlock(typed)(block.id).map((row) => row.kind) : [])
-  if (kind) chips.push({ ...kindChip(other ? 'mixed' : kind, { type: 'line', block: block.id }), slot: 'more' })
+  if (kind)
+    chips.push({ ...kindChip(other ? 'mixed' : kind, { type: 'line', block: block.id }), slot: 'more' })
   return chips.length > 0 ? [{ title: '', chips }] : []
 }
 
@@ -51,7 +52,11 @@ const withoutQuestions = ({ title, chips }: ChipLine): ChipLine => ({
   chips: chips.filter(({ look }) => look !== 'asks' && look !== 'empty' && look !== 'more'),
 })
 
-export function createChipSource({ colours, asks, language }: Options): (typed: TypedPlanState) => ChipsOfPlan {
+export function createChipSource({
+  colours,
+  asks,
+  language,
+}: Options): (typed: TypedPlanState) => ChipsOfPlan {
   const cached = cacheByInputs<Drawn>()
   const findOffers = createOfferFinder([...colours.keys()])
   const drawn = (block: Block, all: ChipLine[]): Drawn => {
@@ -60,7 +65,10 @@ export function createChipSource({ colours, asks, language }: Options): (typed: 
   }
   return memoizeWeak((typed: TypedPlanState): ChipsOfPlan => {
     const { plan, front } = typed
-    const rows: ReadonlyMap<BlockId, TaskRow[]> = Map.groupBy(taskTableOfState(typed).rows, ({ block }) => block)
+    const rows: ReadonlyMap<BlockId, TaskRow[]> = Map.groupBy(
+      taskTableOfState(typed).rows,
+      ({ block }) => block,
+    )
     const offersOf = asks ? findOffers(typed, rows) : () => []
     const ofBlock = memoizeWeak((block: Block): Drawn => {
       // A summary reports on rows, and has none itself.
@@ -68,7 +76,9 @@ export function createChipSource({ colours, asks, language }: Options): (typed: 
       const [own, sums] = [rows.get(block.id) ?? [], chipSumsOf(plan).get(block.id) ?? []]
       if (block.cell) {
         const lines = cellLines(typed, block, sums)
-        return lines.length > 0 ? cached(block, [JSON.stringify(lines)], () => drawn(block, lines)) : undefined
+        return lines.length > 0
+          ? cached(block, [JSON.stringify(lines)], () => drawn(block, lines))
+          : undefined
       }
       if (own.length + sums.length === 0) return undefined
       const entries = own.map((row) => {

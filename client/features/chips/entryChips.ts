@@ -55,8 +55,15 @@ function doubted(chip: RowChip, { entry: { doubt } }: TaskRow): RowChip {
 function targetChip(row: TaskRow): RowChip[] {
   const { entry, cells } = row
   if ('task' in entry) return []
-  const chip = cellChip(row, 'target', targetWords(entry, messagesNow(readingWords)) ?? cells.target, 'target')
-  return [chip.look === 'empty' ? { ...chip, look: 'target', words: messagesNow(answerWords).lines.goal } : chip]
+  const chip = cellChip(
+    row,
+    'target',
+    targetWords(entry, messagesNow(readingWords)) ?? cells.target,
+    'target',
+  )
+  return [
+    chip.look === 'empty' ? { ...chip, look: 'target', words: messagesNow(answerWords).lines.goal } : chip,
+  ]
 }
 
 /** The month of the heading above is not repeated. */

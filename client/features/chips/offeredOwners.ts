@@ -13,7 +13,9 @@ export function createOfferFinder(members: readonly string[]): FindOffers {
   let basis = ''
   let known = new WeakMap<TaskRow['entry'], { text: string; names: readonly string[] }>()
   return ({ plan, text, front: { decisions } }, rows) => {
-    const people = [...new Set([...members, ...[...plan.goals, ...plan.monthly].flatMap(({ owners }) => owners)])]
+    const people = [
+      ...new Set([...members, ...[...plan.goals, ...plan.monthly].flatMap(({ owners }) => owners)]),
+    ]
     const now = JSON.stringify([people, decisions])
     if (now !== basis) [basis, known] = [now, new WeakMap()]
     const changed = text.blocks.filter((block) =>

@@ -9,7 +9,13 @@ import { chipWords } from './messages.ts'
 
 export type ChipSum = { sum: Sum; state: 'cost' | 'income' | 'stated' | 'subtotal' | 'undecided' }
 
-const LOOKS = { cost: 'money', income: 'income', stated: 'quiet', subtotal: 'quiet', undecided: 'asks' } as const
+const LOOKS = {
+  cost: 'money',
+  income: 'income',
+  stated: 'quiet',
+  subtotal: 'quiet',
+  undecided: 'asks',
+} as const
 
 /** By block, in text order. A sum that she has left out has no chip. */
 export const chipSumsOf = memoizeWeak(({ costs = [], income = [], budget }: Plan) => {

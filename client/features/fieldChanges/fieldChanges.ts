@@ -12,10 +12,10 @@ import { readingWords } from '../../i18n/readings.ts'
 
 function valuesOf(entry: Goal | MonthlyItem): Map<ChangedField, string> {
   const { list } = messagesNow(readingWords)
-  const chips = ('task' in entry ? itemLabels(entry) : goalLabels(entry))
+  const labels = 'task' in entry ? itemLabels(entry) : goalLabels(entry)
   const values = new Map<ChangedField, string>()
-  for (const [field, own] of Map.groupBy(chips, (chip) => chip.field))
-    if (field !== null) values.set(field, list(own.map(({ words, quote }) => quote ?? words)))
+  for (const [field, own] of Map.groupBy(labels, (label) => label.field))
+    values.set(field, list(own.map(({ words, quote }) => quote ?? words)))
   return entry.time ? values.set('time', entry.time) : values
 }
 

@@ -3,7 +3,10 @@ import { type RefObject, useEffect, useRef } from 'react'
 import { typedBlock } from '../../editor/readings/typedPlan.ts'
 
 /** Gives an element on the sheet the place of a block, as CSS variables. */
-export function useBeside(editor: Editor, blockOf: (editor: Editor) => Node | null): RefObject<HTMLDivElement | null> {
+export function useBeside(
+  editor: Editor,
+  blockOf: (editor: Editor) => Node | null,
+): RefObject<HTMLDivElement | null> {
   const ref = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const [element, sheet] = [ref.current, editor.view.dom.closest('.sheet')]
@@ -43,4 +46,3 @@ export function useBeside(editor: Editor, blockOf: (editor: Editor) => Node | nu
   }, [editor, blockOf])
   return ref
 }
-

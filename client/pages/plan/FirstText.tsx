@@ -85,7 +85,8 @@ function renderDoc(doc: Y.Doc): { title: string | undefined; lang: Plan['lang'];
           {heading}
         </div>,
       )
-    for (const node of nodesOfBlocks([block])) text.push(renderNode(node, text.length, labels[index]?.number, isTypedListLine(block)))
+    for (const node of nodesOfBlocks([block]))
+      text.push(renderNode(node, text.length, labels[index]?.number, isTypedListLine(block)))
   }
   flush()
   return {

@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest'
-import { marksAndChips } from '../../../client/editor/readings/readingMarks.ts'
+import { foldableLabels } from '../../../client/editor/readings/foldedLabels.ts'
+import { readingMarksIn } from '../../../client/editor/readings/readingMarks.ts'
 import { DEFAULT_NUMBERING } from '#shared/plan/blocks/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
@@ -9,10 +10,10 @@ vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 
 const FRONT = { title: null, organisation: null, period: null, kind: null, numbering: DEFAULT_NUMBERING }
 
-function show(kind: 'goal' | 'monthlyItem', text: string, fix: string | null = null) {
+function show(kind: 'goal' | 'monthlyItem', text: string, fix: string | null = null): string[] {
   const plan = readPlan(FRONT, [{ id: BlockId.parse('a'), kind, text, months: [3], fix }])
-  const { marks, chips } = marksAndChips(text, kind === 'goal' ? plan.goals : plan.monthly, '3')
-  return { marked: marks.map(({ start, end }) => text.slice(start, end)), chips: chips.length }
+  const marks = readingMarksIn(text, kind === 'goal' ? plan.goals : plan.monthly, '3')
+  return marks.map(({ start, end }) => text.slice(start, end))
 }
 
 test.each([
@@ -22,13 +23,19 @@ test.each([
   ['monthlyItem', '下旬慰问职工，经费3万元（待定）', ['下旬', '待定', '3万元']],
   ['monthlyItem', '每周五检查食堂', ['每周五']],
 ] as const)('a %s is marked on its own words: %s', (kind, text, marked) => {
-  expect(show(kind, text)).toEqual({ marked, chips: 0 })
+  expect(show(kind, text)).toEqual(marked)
 })
 
-test('a correction and an open question get a chip', () => {
-  expect(show('goal', '由王芳负责举办讲座4场。', fixOf({ owners: ['李红'] }))).toEqual({
-    marked: ['4场'],
-    chips: 1,
-  })
-  expect(show('goal', '筹集慰问金600010000元。')).toEqual({ marked: ['600010000元'], chips: 1 })
+test('a corrected value is not marked on the words that it overrides', () => {
+  expect(show('goal', '由王芳负责举办讲座4场。', fixOf({ owners: ['李红'] }))).toEqual(['4场'])
+})
+
+test.each([
+  ['春游（负责人：王芳；经费：300元）。', ['（负责人：王芳；经费：300元）']],
+  ['Fair (Lead: Tom; Budget: £500)', [' (Lead: Tom; Budget: £500)']],
+  ['春游（雨天顺延；负责人：王芳）', []],
+  ['春游，负责人：王芳', []],
+  ['（负责人：王芳）', []],
+])('only brackets that hold nothing but fields fold: %s', (text, folded) => {
+  expect(foldableLabels(text).map(({ start, end }) => text.slice(start, end))).toEqual(folded)
 })

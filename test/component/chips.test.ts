@@ -1,0 +1,216 @@
+/** Each row's chips beside its line. */
+import type { Editor } from '@tiptap/core'
+import { expect, test } from 'vitest'
+import { violations } from '../harness/axe.ts'
+import { boxOf } from '../pages/controls.ts'
+import { mount, type MountedPlan, PHONE } from './harness/mount.ts'
+import { rowsOf, storedPlan } from './harness/table.ts'
+
+const TEXT = [
+  '云岭小学工会2027年工作计划',
+  '一、工作目标',
+  '1、6月底前组织文体活动不少于6次。',
+  '二、每月安排',
+  '三月份：',
+  '1、插花活动（时间：3月8日；负责人：李敏、王芳；经费：2000元）',
+  '2、趣味运动会',
+  '3、走访职工，经费500元',
+  '四月份：',
+  '1、慰问王芳',
+  '2、端午节慰问，人均200元',
+  '三、经费',
+  '全年预算9万元。',
+  '办公用品：1500元',
+  '四、措施',
+  '建成职工书屋2个。建成户外驿站3个。',
+  '感谢各位老师的支持。',
+].join('\n')
+
+const chipsOf = (plan: MountedPlan, text: string) => expect.poll(() => plan.chips.of(text))
+
+test('each row and sum has its chips, a month has its subtotal, and none of them is text', async () => {
+  const plan = await mount(TEXT)
+  const { chips, editor, page } = plan
+  await chipsOf(plan, '文体活动').toEqual(['≥6次 | 6月底前'])
+  await chipsOf(plan, '插花').toEqual(['3月8日 | 李敏 +1 | 2,000元'])
+  await chipsOf(plan, '趣味').toEqual(['工作'])
+  await chipsOf(plan, '全年预算').toEqual(['总预算 | 90,000元'])
+  await chipsOf(plan, '办公用品').toEqual(['1,500元'])
+  await chipsOf(plan, '书屋').toEqual(['2个', '3个'])
+  expect(await chips.subtotals()).toEqual(['2,500元', ''])
+  await editor.selectAfter('趣味')
+  await chipsOf(plan, '趣味').toEqual(['工作 | ＋ 日期 | ＋ 负责人 | ＋ 经费'])
+  expect(await violations(page)).toEqual([])
+
+  await plan.press('ControlOrMeta+a')
+  for (const text of [editor.selectedText(), editor.root.textContent(), editor.root.ariaSnapshot()])
+    expect(await text).not.toContain('2,000')
+  await page.emulateMedia({ media: 'print' })
+  expect(await editor.find('.row-chip').filter({ visible: true }).count()).toBe(0)
+})
+
+test.each([1440, 1024, 800])(
+  '[variant %$] at %i px, chips stand beside a list’s line and below a paragraph of several rows, on the sheet',
+  async (width) => {
+    const { chips, editor, page } = await mount(TEXT, { width })
+    await editor.selectAfter('插花')
+    const [chip, sheet] = [await boxOf(chips.chip('插花', '⋯')), await boxOf(page.locator('.sheet'))]
+    const words = await boxOf(editor.readings('3月'))
+    expect((await boxOf(chips.chip('插花', '3月8日'))).x).toBeGreaterThanOrEqual(words.right)
+    expect(chip.right).toBeLessThanOrEqual(sheet.right)
+    expect((await boxOf(chips.chip('书屋', '2个'))).y).toBeGreaterThan(
+      (await boxOf(editor.readings('3个'))).bottom,
+    )
+  },
+)
+
+test('no line of a list moves when its chips arrive', async () => {
+  const plan = await mount(TEXT)
+  const { chips, editor } = plan
+  await editor.clickEnd('趣味运动会')
+  await chipsOf(plan, '趣味').toHaveLength(1)
+  // In one task, so that no pause can come between the words and the look at the lines.
+  const tops = (words: string): Promise<number[]> =>
+    editor.root.evaluate((root: HTMLElement & { editor: Editor }, typed) => {
+      if (typed) root.editor.view.dispatch(root.editor.state.tr.insertText(typed))
+      return [...root.children].map((line) => line.getBoundingClientRect().top)
+    }, words)
+  const before = await tops('，3月20日在操场举行，由李敏负责，经费800元')
+  await chips.chip('趣味', '800元').waitFor()
+  expect(await tops('')).toEqual(before)
+})
+
+test.each([
+  ['a desk', {}],
+  ['a phone', PHONE],
+])('[variant %$] on %s, a chip is edited in its place, offline too', async (_name, device) => {
+  const plan = await mount(TEXT, device)
+  const { chips, editor } = plan
+  await plan.tab.setOffline(true)
+  await chips.set('文体活动', '≥6次', '不少于8次')
+  await chips.set('趣味', '＋ 经费', '800')
+  await chips.set('办公用品', '1,500元', '1600')
+  await chips.open('趣味', '＋ 负责人')
+  await chips.button('王芳').click()
+  await chipsOf(plan, '趣味').toEqual([expect.stringContaining('王芳 | 800元')])
+  await expect.poll(() => chips.subtotals()).toEqual(['3,300元', ''])
+  expect(await editor.lines()).toEqual(
+    expect.arrayContaining([
+      '6月底前组织文体活动不少于8次。',
+      '办公用品：1600元',
+      '趣味运动会（负责人：王芳；经费：800元）',
+    ]),
+  )
+})
+
+test('the keyboard reaches a chip through the line menu, and returns to its place in the text', async () => {
+  const plan = await mount(TEXT)
+  const { answers, chips, editor } = plan
+  await answers.openLine('走访')
+  await expect.poll(() => plan.focusedText()).toMatch(/^这一段是/u)
+  await plan.pressTimes('ArrowDown', 7)
+  await expect.poll(() => plan.focusedText()).toBe('经费：500元')
+  await plan.press('Enter')
+  await chips.root.locator('input:focus').waitFor()
+  expect(await violations(chips.root)).toEqual([])
+  await plan.type('650', '')
+  await expect.poll(() => editor.lineWithCursor()).toBe('走访|职工，经费650元')
+  await plan.press('ControlOrMeta+z')
+  await chips.chip('走访', '500元').waitFor()
+})
+
+test('a click on another chip saves the open one, and Escape does not', async () => {
+  const plan = await mount(TEXT)
+  const { chips } = plan
+  await chips.open('走访', '500元')
+  await chips.input.fill('700')
+  await chips.chip('文体活动', '≥6次').click()
+  await chips.chip('走访', '700元').waitFor()
+  await chips.input.fill('9')
+  await plan.press('Escape')
+  await chips.root.waitFor({ state: 'detached' })
+  await chips.chip('文体活动', '≥6次').waitFor()
+})
+
+test('[R14] two clicks make a sum income, a cost again, or another amount', async () => {
+  const plan = await mount(TEXT)
+  const { answers, chips } = plan
+  await chips.open('走访', '500元')
+  await chips.button('收入').click()
+  await expect.poll(async () => (await storedPlan(plan)).income?.[0]?.amount.value).toBe(500)
+  await chips.open('走访', '+500元')
+  await answers.choose('支出 500元')
+  await chips.chip('走访', '500元').waitFor()
+
+  for (const [line, words] of [
+    ['端午节', '200元/人？'],
+    ['全年预算', '90,000元'],
+  ] as const) {
+    await chips.open(line, words)
+    await answers.item('另填金额').click()
+    await answers.total.fill('4000')
+    await plan.press('Enter')
+    await chips.chip(line, '4,000元').waitFor()
+  }
+})
+
+test('[R17] a name that is only offered is dashed, and one click makes it the owner', async () => {
+  const plan = await mount(TEXT)
+  await plan.chips.chip('慰问王芳', '王芳？').click()
+  await plan.chips.chip('慰问王芳', '王芳').waitFor()
+  await expect
+    .poll(async () => (await storedPlan(plan)).monthly.find(({ title }) => title === '慰问王芳')?.owners)
+    .toEqual(['王芳'])
+})
+
+test('[R13] two clicks change a row’s kind, also among several, or make a row of the cursor’s line', async () => {
+  const plan = await mount(TEXT)
+  const { answers, chips, editor } = plan
+  await chips.open('趣味', '⋯')
+  await answers.choose('目标')
+  await chips.line('书屋').hover()
+  await chips.chip('书屋', '⋯').last().click()
+  await answers.choose('普通文字')
+  await chipsOf(plan, '书屋').toEqual([expect.stringMatching(/^2个/u)])
+  await editor.selectAfter('感谢')
+  await chips.offer.click()
+  await answers.choose('工作')
+  await rowsOf(plan).toEqual(expect.arrayContaining(['goal 趣味运动会', ' 感谢各位老师的支持']))
+  await expect.poll(() => chips.offer.count()).toBe(0)
+})
+
+test('in 建议模式, a chip’s new value becomes a suggestion', async () => {
+  const plan = await mount(TEXT)
+  await plan.suggesting.start()
+  await plan.chips.set('走访', '500元', '900')
+  await plan.suggesting.submit(1)
+  await plan.chips.chip('走访', '500元').waitFor()
+  await plan.comments.click('采纳')
+  await plan.chips.chip('走访', '900元').waitFor()
+})
+
+test('a reader sees the values, and is asked nothing', async () => {
+  const plan = await mount(TEXT, { role: 'delegate' })
+  await plan.chips.chip('插花', '2,000元').click()
+  expect([await plan.chips.root.count(), await plan.chips.dashed()]).toEqual([0, []])
+})
+
+test('a label is folded unless it has the cursor, a match or a comment', async () => {
+  const plan = await mount(TEXT)
+  const { editor, findBar, comments } = plan
+  const isShown = () => expect.poll(() => editor.readings('3月').isVisible())
+  await isShown().toBe(false)
+  await editor.selectAfter('插花')
+  await isShown().toBe(true)
+  await editor.selectAfter('感谢')
+  await isShown().toBe(false)
+  await plan.press('ControlOrMeta+f')
+  await findBar.root.getByRole('textbox').or(findBar.root.getByRole('searchbox')).first().fill('李敏')
+  await isShown().toBe(true)
+  await plan.press('Escape')
+  await comments.add('李敏', '她有空吗')
+  await comments.thread('有空').root.waitFor()
+  await editor.selectAfter('感谢')
+  await expect.poll(() => editor.find('[data-cursor]').textContent()).toContain('感谢')
+  await isShown().toBe(true)
+})
