@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import { type CSSProperties, type ReactNode, useEffect, useEffectEvent, useState } from 'react'
+import { type CSSProperties, type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { runOperations } from '../../editor/commands/write.ts'
 import { cursorElement } from '../../editor/format/entries.ts'
 import { readingAt } from '../../editor/readings/entryRefs.ts'
@@ -81,7 +81,12 @@ export function ChipTools(props: Props): ReactNode {
   const [anchor, setAnchor] = useState<HTMLElement | null>(null)
   const [status, setStatus] = useToast()
   const [refusal, setRefusal] = useToast()
-  const open = (next: ChipRequest | null): void => setRequest(next && { ...next, serial: performance.now() })
+  /** A menu that leads to a cell leaves the focus to it. */
+  const opensCell = useRef(false)
+  const open = (next: ChipRequest | null): void => {
+    opensCell.current = next?.type === 'cell'
+    setRequest(next && { ...next, serial: performance.now() })
+  }
   const close = (): void => setRequest((now) => (now === request ? null : now))
   // On a phone, focusing the text would open the keyboard.
   const focusText = (): void => void (isTouch() || editor.view.focus())
@@ -128,9 +133,7 @@ export function ChipTools(props: Props): ReactNode {
   const menu = anchor && {
     editor,
     anchor,
-    // An item may have opened a cell or a form, which keeps the focus.
-    finalFocus: () =>
-      !isTouch() && !document.querySelector('.chip-anchor form, .fix-popup') && editor.view.dom,
+    finalFocus: () => !isTouch() && !opensCell.current && editor.view.dom,
     onAnswered: () => setStatus(answered),
     onClose: close,
   }

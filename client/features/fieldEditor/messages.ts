@@ -12,6 +12,7 @@ export const fieldFormWords = messages({
     owners: '负责人',
     recurrence: '多久一次',
     amount: '经费',
+    none: '未写',
     every: {
       day: '每天',
       week: '每周',
@@ -61,6 +62,7 @@ export const fieldFormWords = messages({
     gone: '这一项已被删除，或并入了别的段落。',
   },
   'zh-Hant': {
+    none: '未填',
     every: { quarter: '每季' },
     restore: '恢復自動辨識',
     restoreOf: (field) => `${field}恢復自動辨識`,
@@ -74,6 +76,7 @@ export const fieldFormWords = messages({
     owners: 'Owner',
     recurrence: 'Repeats',
     amount: 'Budget',
+    none: 'not given',
     every: {
       day: 'daily',
       week: 'weekly',
