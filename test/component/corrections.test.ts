@@ -246,9 +246,9 @@ test('the form stays on the sheet, also where it fits neither above nor below it
   const plan = await mount(withGoal('6月底前由王芳负责慰问职工不少于12人次。'), { width: 1600, height: 600 })
   await plan.openFields('≥12人次')
   await expect.poll(() => isReachable(plan.correction.saveButton)).toBe(true)
-  const [form, text] = [await boxOf(plan.correction.root), await boxOf(plan.editor.root)]
-  expect(form.x).toBeGreaterThan(text.x)
-  expect(form.x + form.width).toBeLessThanOrEqual(text.x + text.width + 1)
+  const [form, line] = [await boxOf(plan.correction.root), await boxOf(plan.editor.goals())]
+  expect(form.x).toBeGreaterThan(line.x)
+  expect(form.right).toBeLessThanOrEqual(line.right + 1)
 })
 
 test('text typed as soon as a chip’s editor gives the focus back goes to the end of its block', async () => {

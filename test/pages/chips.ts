@@ -61,7 +61,7 @@ export class Chips extends Region {
 
   subtotals(): Promise<string[]> {
     return this.editor
-      .monthHeadings()
+      .find('.month-heading + *')
       .evaluateAll((all) => all.map(({ dataset }) => dataset['subtotal'] ?? ''))
   }
 

@@ -99,14 +99,13 @@ const signatures = new WeakMap<readonly Block[], ReadonlySet<unknown>>()
 export const signatureIds = (blocks: readonly Block[]): ReadonlySet<unknown> | undefined =>
   signatures.get(blocks)
 
-/** A list or a table gets the first of its blocks. `subtotal` is for the month heading above the block. */
+/** A list or a table gets the first of its blocks. */
 export type DecorateBlock = (
   node: Node,
   block: Block,
 ) => {
   inside?: DecorationSource | undefined
   attributes?: Record<string, string> | undefined
-  subtotal?: string | undefined
 }
 
 /**
@@ -143,7 +142,7 @@ export function decorateBlocks(
     const heading = printed || label.monthHeading.trim()
     // Widgets come before the node's own decorations.
     around.push(...ofPage.filter(({ from, to }) => from === to))
-    if (heading !== '') around.push(monthHeadingWidget(position, block.id, heading, own?.subtotal))
+    if (heading !== '') around.push(monthHeadingWidget(position, block.id, heading))
     around.push(...ofPage.filter(({ from, to }) => from < to))
     const attributes = {
       ...(label.number.trim() !== '' && numberAttributes(label.number)),

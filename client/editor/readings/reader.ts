@@ -64,11 +64,12 @@ export const ReaderExtension = Extension.create({
           if (!node.isTextblock) return { inside: nestedMarks(node, plan, hasAnnex, planChips) }
           const [own, sums] = [shownReadings(plan, block.id), sumMarksOf(plan).get(block.id) ?? []]
           const [notes, chips] = [hasAnnex ? notesOf(plan, block) : null, planChips?.ofBlock(block)]
+          const subtotal = planChips?.subtotals.get(block.id)
           return {
             inside:
               chips || own.length + sums.length > 0 ? decorateLine(node, own, notes, sums, chips) : undefined,
-            attributes: chips?.attributes,
-            subtotal: planChips?.subtotals.get(block.id),
+            // On the block below the heading, which would be drawn anew for each change of its own.
+            attributes: subtotal ? { ...chips?.attributes, 'data-subtotal': subtotal } : chips?.attributes,
           }
         }
       },

@@ -49,6 +49,8 @@ function draw(lines: readonly ChipLine[]): HTMLElement {
 
 function placeOf(block: Block, lines: readonly ChipLine[]): 'cell' | 'beside' | 'below' {
   if (block.cell) return 'cell'
+  // Its comment button is in their column.
+  if (block.kind === 'heading') return 'below'
   const isListed = block.list !== undefined || block.kind === 'goal' || block.kind === 'monthlyItem'
   const isShort = lines.length === 1 && widthInLetters(block.text) <= MAX_WIDTH_BESIDE
   return isListed || isShort || isTypedListLine(block) ? 'beside' : 'below'

@@ -32,7 +32,7 @@ function lineOf(editor: Editor, block: BlockId): Element {
   return element instanceof Element ? element : cursorElement(editor)
 }
 
-/** An entry's line, if it was asked for on the sheet: from its button or a chip, the form would cover the margin. */
+/** An entry's line, if it was asked for on the sheet, so that the form does not cover the margin. */
 const isAtLine = ({ anchor, adding }: FixRequest): boolean => !adding && anchor.closest('.sheet') !== null
 
 /** The entry's line or what was clicked, and the line once an edit has redrawn that. */
