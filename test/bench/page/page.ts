@@ -40,19 +40,21 @@ import {
   WHEEL,
   type Visit,
 } from './measures.ts'
+import { planOf } from './tablePlans.ts'
 import { pause, sized } from '../quick.ts'
 
 const SIZES = z
   .array(z.coerce.number<string>().int().min(10))
   .optional()
   .parse(process.env['BLOCKS']?.split(',') ?? sized(undefined, ['20']))
-const Part = z.enum(['visits', 'keys', 'words', 'slow-words', 'comments'])
+const Part = z.enum(['visits', 'keys', 'words', 'slow-words', 'rows', 'comments'])
 const PARTS = z.array(Part).default(Part.options).parse(process.env['PARTS']?.split(','))
 /** The benchmark fails above these multiples of the bare editor or, for the last two, of a plan without comments. */
 const MAX_RATIO = { firstVisit: 2.3, reopening: 3, word: 2.3, commentedKey: 1.5, commentedScroll: 1.5 }
 const FIRST_HEADING = '指导思想'
 /** Few enough comments each to stay under the rate limit. */
 const COMMENTERS = sized(40, 2)
+const ROWS = sized(1_000, 20)
 const COMMENTED_BLOCKS = sized(200, 20)
 
 type Setup = Stack & { bare: BareServer }
@@ -113,6 +115,20 @@ async function keys(setup: Setup, blocks: number): Promise<void> {
   const pair = await compare(setup, await bothEditors(setup, blocks), typing(KEY_BY_KEY))
   report(`CPU per key, ${blocks} blocks`, pair, ({ cpuMsPerStroke }) => cpuMsPerStroke, ' ms')
   report(`JavaScript heap, ${blocks} blocks`, pair, ({ heapMB }) => heapMB, ' MB')
+}
+
+/** A plan in which nearly every line has chips. */
+async function rows(setup: Setup): Promise<void> {
+  const text = planOf('months', ROWS)
+  for (const [name, rhythm] of [
+    ['key', KEY_BY_KEY],
+    ['word', WORD_BY_WORD],
+  ] as const) {
+    const urls: [string, string] = [urlOf(setup, await setup.chair.createPlan(text)), setup.bare.add(text)]
+    const pair = await compare(setup, urls, typing(rhythm))
+    report(`CPU per ${name}, ${ROWS} rows`, pair, ({ cpuMsPerStroke }) => cpuMsPerStroke, ' ms')
+    if (name === 'key') report(`JavaScript heap, ${ROWS} rows`, pair, ({ heapMB }) => heapMB, ' MB')
+  }
 }
 
 /** A plan with open comments on every block. */
@@ -195,5 +211,6 @@ export const page = (): Promise<void> =>
       for (const blocks of SIZES ?? [100, 1_000]) await words(setup, blocks, WORD_BY_WORD, MAX_RATIO.word)
     if (PARTS.includes('slow-words'))
       for (const blocks of SIZES ?? [100]) await words(setup, blocks, SLOW_WORDS)
+    if (PARTS.includes('rows')) await rows(setup)
     if (PARTS.includes('comments')) await withComments(setup)
   })
