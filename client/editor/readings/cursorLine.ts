@@ -22,17 +22,14 @@ function holdWhilePressed(view: EditorView): boolean {
   const stop = new AbortController()
   const release = (): void => {
     stop.abort()
-    // The editor hears of the click's selection one task later.
-    setTimeout(() => {
-      const own = view.isDestroyed ? undefined : key.getState(view.state)
-      if (!own) return
-      own.isHeld = false
-      if (own.decorations.find()[0]?.from !== lineOf(view.state))
-        view.dispatch(view.state.tr.setMeta(key, true))
-    })
+    const own = view.isDestroyed ? undefined : key.getState(view.state)
+    if (!own) return
+    own.isHeld = false
+    if (own.decorations.find()[0]?.from !== lineOf(view.state))
+      view.dispatch(view.state.tr.setMeta(key, true))
   }
   for (const type of ['mouseup', 'dragend', 'keydown', 'contextmenu'])
-    addEventListener(type, release, { signal: stop.signal, capture: true })
+    addEventListener(type, release, { signal: stop.signal })
   const own = key.getState(view.state)
   if (own) own.isHeld = true
   return false
