@@ -6,7 +6,6 @@ import { BODY, FRONT } from '#shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { sampled } from '../harness/cases.ts'
 import type { Client } from '../harness/rawClient.ts'
-import { boxOf } from '../pages/controls.ts'
 import { backend, mount, type MountedPlan, mountPath, PHONE } from './harness/mount.ts'
 
 async function mountTwo(source: string): Promise<[MountedPlan, MountedPlan]> {
