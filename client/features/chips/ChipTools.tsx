@@ -89,7 +89,9 @@ export function ChipTools(props: Props): ReactNode {
   }
   const close = (): void => setRequest((now) => (now === request ? null : now))
   // On a phone, focusing the text would open the keyboard.
-  const focusText = (): void => void (isTouch() || editor.view.focus())
+  const focusText = (): void => {
+    if (!isTouch()) editor.view.focus()
+  }
 
   const act = (action: ChipAction, place: SheetPlace): void => {
     const typed = typedPlanOf(editor.state)
@@ -130,9 +132,8 @@ export function ChipTools(props: Props): ReactNode {
     }
   }, [editor])
 
-  const menu = anchor && {
+  const menu = {
     editor,
-    anchor,
     finalFocus: () => !isTouch() && !opensCell.current && editor.view.dom,
     onAnswered: () => setStatus(answered),
     onClose: close,
@@ -159,8 +160,14 @@ export function ChipTools(props: Props): ReactNode {
           )}
         </div>
       )}
-      {menu && request?.type === 'line' && (
-        <LineMenu key={request.serial} {...menu} typed={request.typed} subject={request.subject}>
+      {anchor && request?.type === 'line' && (
+        <LineMenu
+          key={request.serial}
+          {...menu}
+          anchor={anchor}
+          typed={request.typed}
+          subject={request.subject}
+        >
           <RowItems
             {...{ editor, typed: request.typed, subject: request.subject }}
             chips={chipsOf(request.typed)}
@@ -168,7 +175,9 @@ export function ChipTools(props: Props): ReactNode {
           />
         </LineMenu>
       )}
-      {menu && request?.type === 'sum' && <SumMenu key={request.serial} {...menu} sum={request.sum} />}
+      {anchor && request?.type === 'sum' && (
+        <SumMenu key={request.serial} {...menu} anchor={anchor} sum={request.sum} />
+      )}
       <Toast className="sr-only" text={status} />
       <Toast className="toast-top" text={refusal} urgent />
     </>

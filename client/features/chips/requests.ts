@@ -1,6 +1,5 @@
 /** From a click on a chip, or the key of the line menu, to what opens and where. */
 import type { Editor } from '@tiptap/core'
-import { Selection } from '@tiptap/pm/state'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { sumsOfBlock } from '#shared/writing/costs/sums.ts'
@@ -31,13 +30,13 @@ export const blockOfAction = (action: ChipAction): BlockId =>
 
 /** The cursor goes to the end of a chip's line, unless it is in that line. */
 export function moveCursorTo(editor: Editor, typed: TypedPlanState, block: BlockId): void {
-  const { state, view } = editor
+  const { state } = editor
   const [position, cursor] = [positionOf(editor, block), blockAtCursor(state)]
   const node = position === null ? null : state.doc.nodeAt(position)
   const isThere = state.selection.empty && blocksOfLine(typed, block).some(({ id }) => id === cursor)
   if (position === null || node === null || isThere) return
   const end = node.isTextblock ? node.nodeSize - 1 : (node.firstChild?.nodeSize ?? 1)
-  view.dispatch(state.tr.setSelection(Selection.near(state.doc.resolve(position + end), -1)))
+  editor.commands.setTextSelection(position + end)
 }
 
 /** Chips are drawn in a pause, so words may have been typed before their sum since. */

@@ -17,16 +17,18 @@ const LOOKS = {
   undecided: 'asks',
 } as const
 
+const inState = (state: ChipSum['state'], sums: readonly Sum[]): ChipSum[] =>
+  sums.map((sum) => ({ sum, state }))
+
 /** By block, in text order. A sum that she has left out has no chip. */
 export const chipSumsOf = memoizeWeak(({ costs = [], income = [], budget }: Plan) => {
   const { stated, subtotals = [], leftOut = [] } = budget ?? {}
-  const as = (state: ChipSum['state'], sums: readonly Sum[]): ChipSum[] => sums.map((sum) => ({ sum, state }))
   const all = [
-    ...as('cost', costs),
-    ...as('income', income),
-    ...as('stated', stated ? [stated] : []),
-    ...as('subtotal', subtotals),
-    ...as(
+    ...inState('cost', costs),
+    ...inState('income', income),
+    ...inState('stated', stated ? [stated] : []),
+    ...inState('subtotal', subtotals),
+    ...inState(
       'undecided',
       leftOut.filter(({ isDecided }) => !isDecided),
     ),
