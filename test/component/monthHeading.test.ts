@@ -175,7 +175,8 @@ test('[T17] a selection that starts in a heading goes on below it, by keys, Shif
   const { editor, page } = plan
   const endOf = async (text: string) => {
     const { x, y, width, height } = await boxOf(editor.block(text))
-    return [x + width - 9, y + height / 2] as const
+    // After its words, and before its chips.
+    return [x + width / 2, y + height / 2] as const
   }
   const undo = async () => {
     await plan.press('ControlOrMeta+z')
