@@ -14,24 +14,22 @@ import { printedText } from '../harness/pdf.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { mount } from './harness/mount.ts'
 
-test('print is black on white and has no marks or item borders, also in dark mode', async () => {
+test('print is black on white and has no marks or chips, also in dark mode', async () => {
   const { page, editor } = await mount(SCHOOL_YEAR, { dark: true })
   const styles = async () => ({
-    ...(await editor
+    color: await editor
       .items()
       .first()
-      .evaluate((element) => {
-        const { color, boxShadow } = getComputedStyle(element)
-        return { color, hasBar: boxShadow !== 'none' }
-      })),
+      .evaluate((element) => getComputedStyle(element).color),
+    hasChips: (await editor.find('.row-chip').filter({ visible: true }).count()) > 0,
     mark: await editor
       .markedWords()
       .first()
       .evaluate((mark) => getComputedStyle(mark).textDecorationLine),
   })
-  await expect.poll(styles).toEqual({ color: 'rgb(233, 234, 236)', hasBar: true, mark: 'underline' })
+  await expect.poll(styles).toEqual({ color: 'rgb(233, 234, 236)', hasChips: true, mark: 'underline' })
   await page.emulateMedia({ media: 'print' })
-  await expect.poll(() => styles()).toEqual({ color: 'rgb(31, 35, 41)', hasBar: false, mark: 'none' })
+  await expect.poll(() => styles()).toEqual({ color: 'rgb(31, 35, 41)', hasChips: false, mark: 'none' })
 })
 
 const TASKS = Array.from({ length: 30 }, (_, index) => `任务${index + 1}号`)

@@ -1,5 +1,4 @@
 import type { Page } from 'playwright-core'
-import { boxOf } from './controls.ts'
 import { Screen } from './screen.ts'
 
 /** One member's screen in the demo. */
@@ -18,8 +17,17 @@ class DemoDevice extends Screen {
   /** Clicks behind the last word of the paragraph with this text. */
   async clickAtEnd(text: string): Promise<void> {
     const paragraph = this.editor.root.locator('[data-id]', { hasText: text })
-    const { width, height } = await boxOf(paragraph)
-    await paragraph.click({ position: { x: width - 4, y: height - 8 } })
+    // The paragraph's box also holds its chips.
+    const position = await paragraph.evaluate((element) => {
+      const range = new Range()
+      range.selectNodeContents(element.lastChild ?? element)
+      const [words, box] = [
+        [...range.getClientRects()].at(-1) ?? new DOMRect(),
+        element.getBoundingClientRect(),
+      ]
+      return { x: words.right - box.left + 2, y: words.top - box.top + words.height / 2 }
+    })
+    await paragraph.click({ position })
   }
 
   /** Presses a heading's comment button as soon as one is drawn, sooner than a click from outside the page can. */
