@@ -83,7 +83,7 @@ test.each(layouts)(
       await colleague.table.row('职工体检').set('budget', '1200')
       await colleague.table.add('添加到5月', '举办棋赛')
       await colleague.table.row('饮用水').set('title', '矿泉水')
-      await colleague.table.button(/^不包括/u).click()
+      await colleague.totals.combineFromTable('added')
     })
     await expectTable(
       [plan, colleague],
@@ -174,8 +174,9 @@ test.each(layouts)(
     await table.paste({ text: '王芳\t300' })
     await table.row('场地').choose('删除')
     await table.row('职工体检').setKind('只是经费')
-    await table.button('更改').click()
-    await table.button(/^已包括/u).click()
+    await table.showText()
+    await plan.totals.combine('included')
+    await table.openTab()
     const later = [
       '走访职工 王芳 300元',
       '组织春游',

@@ -123,11 +123,10 @@ test('a group counts the open comments on its month or section, and opens them',
   await table.group('一、工作目标').heading.button('1条意见').waitFor()
 })
 
-test('[soak] the last look names work without an owner, and each of its rows leads to its place in the table', async () => {
-  const { adoption, table } = await mount(OWN_WORDS.replace('，报名费50元', ''), LAPTOP)
+test('[soak] the last look names work without an owner, and each of its rows leads to its place', async () => {
+  const { adoption, table, totals, editor } = await mount(OWN_WORDS.replace('，报名费50元', ''), LAPTOP)
   for (const [warning, place] of [
     ['金额没有确定', table.row('体检').cell('title')],
-    ['所以没有合计', table.button('已包括')],
     ['12 项没有负责人，如“新教师入会率达到100%”“庆‘三八’读书会', table.row('入会率').cell('owners')],
   ] as const) {
     await adoption.openRecordForm()
@@ -136,6 +135,11 @@ test('[soak] the last look names work without an owner, and each of its rows lea
     await expect.poll(() => isReachable(place)).toBe(true)
     await expect.poll(() => hasFocus(place)).toBe(true)
   }
+  await adoption.openRecordForm()
+  await adoption.form.item('所以没有合计').click('去确定')
+  await adoption.form.root.waitFor({ state: 'detached' })
+  await expect.poll(() => isReachable(totals.foot.button('是否另外计算'))).toBe(true)
+  await expect.poll(() => editor.containsFocus()).toBe(true)
 })
 
 test('rows that are not drawn are counted, and Ctrl+End and Ctrl+Home go to the corners', async () => {
