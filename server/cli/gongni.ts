@@ -23,7 +23,7 @@ const COMMANDS: Record<string, CliCommand> = {
     },
   },
   read: {
-    usage: ['FILE... [--json] [--out DIR]'],
+    usage: ['FILE... [--people NAMES] [--json] [--out DIR]'],
     summary: tr(
       '识别计划文件（Word、Excel、CSV、HTML 或文本），输出摘要或 JSON',
       'Read plan files (Word, Excel, CSV, HTML or text) and print a summary or JSON',

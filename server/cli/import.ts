@@ -1,5 +1,6 @@
 import { PlanId } from '#shared/plan/ids.ts'
 import { planName } from '#shared/plan/blocks/planName.ts'
+import { withOwners } from '#shared/writing/import/withOwners.ts'
 import { encodePlan } from '../features/import/importJobs.ts'
 import { storePlan } from '../features/plans/lifecycle.ts'
 import { tr } from '../lib/locale.ts'
@@ -17,14 +18,16 @@ export const importCommand = command(
       throw cliError('请给出一个文件：gongni import FILE', 'Name one file: gongni import FILE', 2)
     needData(config)
     const read = await openPlans(file, values['keep-all'])
-    const imports = read.plans.map((part) => {
-      const encoded = encodePlan(part)
-      if (encoded === null)
-        throw cliError(`${file} 太长。请只保留计划。`, `${file} is too long. Keep only the plan.`)
-      return { id: PlanId.parse(randomId()), title: planName(part.front, part.blocks), encoded }
-    })
+    const parts = read.plans.map((part) => ({ id: PlanId.parse(randomId()), part }))
     await withData(config, async (store) => {
       const committee = await selectCommittee(store, values.committee)
+      const people = (await store.members.list(committee)).map(({ name }) => name)
+      const imports = parts.map(({ id, part }) => {
+        const encoded = encodePlan(withOwners(part, people))
+        if (encoded === null)
+          throw cliError(`${file} 太长。请只保留计划。`, `${file} is too long. Keep only the plan.`)
+        return { id, encoded }
+      })
       const now = Date.now()
       const insertAll = async (): Promise<void> => {
         const move = await store.moves.find('departure', committee)
@@ -41,7 +44,7 @@ export const importCommand = command(
       }
       await store.transaction(insertAll, { committee })
     })
-    const plans = imports.map(({ id, title }) => ({ id, title }))
+    const plans = parts.map(({ id, part }) => ({ id, title: planName(part.front, part.blocks) }))
     if (plans.length > 1)
       console.error(
         tr(

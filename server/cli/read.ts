@@ -16,6 +16,7 @@ import {
   type PlansToImport,
   readAsOnePlan,
 } from '#shared/writing/import/withoutPreview.ts'
+import { withOwners } from '#shared/writing/import/withOwners.ts'
 import { openQuestions } from '#shared/questions/questions.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { withSourceOffsets } from '#shared/reading/reader/lines.ts'
@@ -90,8 +91,8 @@ export async function openPlans(file: string, keepsAll = false): Promise<PlansTo
 
 type Reading = { plan: Plan; questionCount: number }
 
-async function readingOf(file: string): Promise<Reading> {
-  const { front, blocks } = await readFileAsPlan(file)
+async function readingOf(file: string, people: readonly string[]): Promise<Reading> {
+  const { front, blocks } = withOwners(await readFileAsPlan(file), people)
   const plan = readPlan(front, blocks)
   return {
     plan: withSourceOffsets(plan, front, blocks),
@@ -127,7 +128,7 @@ function summaryOf(file: string, { plan, questionCount }: Reading): string {
 }
 
 /**
- * `read FILE... [--json] [--out DIR]`. Several files with --json give one JSON array. Returns the exit
+ * `read FILE... [--people NAMES] [--json] [--out DIR]`. Several files with --json give one JSON array. Returns the exit
  * code: 1 when a file could not be read (the others are read all the same), 2 for wrong words.
  */
 export async function read(args: readonly string[]): Promise<number> {
@@ -136,7 +137,11 @@ export async function read(args: readonly string[]): Promise<number> {
     parsed = parseArgs({
       args: [...args],
       allowPositionals: true,
-      options: { json: { type: 'boolean', default: false }, out: { type: 'string' } },
+      options: {
+        json: { type: 'boolean', default: false },
+        out: { type: 'string' },
+        people: { type: 'string', default: '' },
+      },
     })
   } catch (cause) {
     console.error(errorMessage(cause))
@@ -146,17 +151,18 @@ export async function read(args: readonly string[]): Promise<number> {
   if (files.length === 0) {
     console.error(
       tr(
-        '请给出要读的文件：gongni read FILE... [--json] [--out DIR]',
-        'Name the files to read: gongni read FILE... [--json] [--out DIR]',
+        '请给出要读的文件：gongni read FILE... [--people NAMES] [--json] [--out DIR]',
+        'Name the files to read: gongni read FILE... [--people NAMES] [--json] [--out DIR]',
       ),
     )
     return 2
   }
   const plans: (Reading & { file: string })[] = []
+  const people = values.people.split(/[,，、]/u).flatMap((name) => name.trim() || [])
   let code = 0
   for (const file of files) {
     try {
-      plans.push({ file, ...(await readingOf(file)) })
+      plans.push({ file, ...(await readingOf(file, people)) })
     } catch (cause) {
       if (!(cause instanceof CliError)) throw cause
       console.error(cause.message)

@@ -60,7 +60,11 @@ function createDocument(stored: StoredPlan, text: Text, { omitted, planCount }: 
 export const checkStoredPlan = ({ id, updates }: StoredPlan): ReportEntry[] =>
   checkReport(blocksOfDoc(docOfLog(id, updates)))
 
-export async function documentOfBytes(bytes: Uint8Array, name: string): Promise<PlanDocument> {
-  const { text, ...facts } = await readBytes(bytes, name)
+export async function documentOfBytes(
+  bytes: Uint8Array,
+  name: string,
+  people: readonly string[],
+): Promise<PlanDocument> {
+  const { text, ...facts } = await readBytes(bytes, name, people)
   return createDocument(planOfFile(name, text), text, facts)
 }

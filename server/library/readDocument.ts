@@ -7,6 +7,8 @@ type Content = string | Uint8Array | ArrayBuffer
 type ReadOptions = {
   /** The file's name. The content decides the format, but only the extension marks CSV. */
   name?: string | undefined
+  /** The members’ names. A member whom a row’s line names as doing its work is its owner. */
+  people?: readonly string[] | undefined
 }
 
 /** A path would otherwise be read as a plan of one line. */
@@ -24,15 +26,21 @@ function bytesOf(content: Content): Uint8Array {
 }
 
 /** The typed plan of a text or a file, as `gongni read --json` prints it. Rejects with GongniError. */
-export async function readPlanOfContent(content: Content, { name = '' }: ReadOptions = {}): Promise<Plan> {
+export async function readPlanOfContent(
+  content: Content,
+  { name = '', people = [] }: ReadOptions = {},
+): Promise<Plan> {
   const bytes = bytesOf(content)
   const { readBytes, plainTypedPlan } = await import('./reading.ts')
-  return plainTypedPlan((await readBytes(bytes, name)).text)
+  return plainTypedPlan((await readBytes(bytes, name, people)).text)
 }
 
 /** Reads a text or a file for changing and exporting it. Rejects with GongniError. */
-export async function readDocument(content: Content, { name = '' }: ReadOptions = {}): Promise<PlanDocument> {
+export async function readDocument(
+  content: Content,
+  { name = '', people = [] }: ReadOptions = {},
+): Promise<PlanDocument> {
   const bytes = bytesOf(content)
   const { documentOfBytes } = await import('./documents.ts')
-  return documentOfBytes(bytes, name)
+  return documentOfBytes(bytes, name, people)
 }

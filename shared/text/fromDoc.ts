@@ -18,6 +18,7 @@ import { type Layout, layoutFields, pageField } from '#shared/plan/blocks/layout
 import { joinMarkedText, type Mark, type MarkedText } from '#shared/plan/blocks/marks.ts'
 import { mastheadOf } from '#shared/plan/blocks/masthead.ts'
 import { isSameReadAs, parseReadAs, READ_AS, type ReadAs } from '#shared/plan/blocks/readAs.ts'
+import { rowField } from '#shared/plan/blocks/row.ts'
 import { SummaryRef } from '#shared/plan/blocks/summaryRef.ts'
 import { parseUntrustedJson } from '#shared/plan/lib/parseJson.ts'
 import { placeCells } from './placeCells.ts'
@@ -175,6 +176,7 @@ export function blocksOfNodes(nodes: readonly TextNode[], blocksBefore = 0, tabl
       ...layoutOf(attrs),
       ...pageField(attrs['page']),
       ...(marks && { marks }),
+      ...rowField(attrs['row']),
     }
     const number = Text.parse(attrs['number'] ?? null)
     const fix = packCorrections(attrs)

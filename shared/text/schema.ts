@@ -15,9 +15,9 @@ import { GOAL_CORRECTIONS, ITEM_CORRECTIONS } from '#shared/upgrade/text/correct
  * Also goes up when drafts are read differently, because a page and its server must give a vote the same fingerprint.
  * TipTap's `colwidth` stays unread: a stored text may hold it, and printing it would change that text's fingerprint.
  */
-export const SCHEMA_VERSION = 12
-/** The last version that changed the text itself. Later ones changed only what pages make of it and of stored changes. */
-export const TEXT_SCHEMA = 8
+export const SCHEMA_VERSION = 13
+/** Goes up only when the text gains a node, a mark or an attribute. Files carry it, and a program needs at least this. */
+export const TEXT_SCHEMA = 9
 
 export { BODY, FRONT, NODE_DEPTH } from './roots.ts'
 
@@ -60,8 +60,8 @@ export const LINK = { rel: 'noopener noreferrer nofollow', target: '_blank' } as
 /** Attributes and their defaults by node. `months` is the calendar months joined by commas ('7,8'), '' for none. */
 export const ATTRIBUTES = {
   heading: { id: null, level: 1, number: null, lead: null, tail: null },
-  paragraph: { id: null, lead: null, tail: null },
-  goal: { id: null, number: null, lead: null, tail: null, ...GOAL_CORRECTIONS },
+  paragraph: { id: null, lead: null, tail: null, row: null },
+  goal: { id: null, number: null, lead: null, tail: null, row: null, ...GOAL_CORRECTIONS },
   monthlyItem: {
     id: null,
     number: null,
@@ -69,6 +69,7 @@ export const ATTRIBUTES = {
     monthHeading: null,
     lead: null,
     tail: null,
+    row: null,
     ...ITEM_CORRECTIONS,
   },
   image: { id: null, file: null, width: null, height: null, size: 100, alt: '' },

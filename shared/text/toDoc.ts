@@ -10,6 +10,7 @@ import {
   splitMarkedLines,
 } from '#shared/plan/blocks/marks.ts'
 import { mastheadOf } from '#shared/plan/blocks/masthead.ts'
+import { rowField } from '#shared/plan/blocks/row.ts'
 import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { mayLink } from './mayLink.ts'
 import { ATTRIBUTES, BODY, FRONT, LINK, NODES } from './schema.ts'
@@ -73,23 +74,24 @@ const imageNodes = ({ images = [] }: Block, where: PlacedImage['place']): NodeJs
 function flatNode(block: Block): NodeJson {
   const { id, lead = null, tail = null, number = null } = block
   const fix = unpackCorrections(block.fix)
+  const row = rowField(block.row)
   const content = inline(wordsOf(block))
   switch (block.kind) {
     case 'heading':
       return { type: NODES.heading, attrs: { id, level: block.level ?? 1, number, lead, tail }, content }
     case 'goal':
-      return { type: NODES.goal, attrs: { id, number, lead, tail, ...fix }, content }
+      return { type: NODES.goal, attrs: { id, number, lead, tail, ...row, ...fix }, content }
     case 'monthlyItem': {
       const months = (block.months ?? []).join(',')
       const monthHeading = block.monthHeading ?? null
       return {
         type: NODES.monthlyItem,
-        attrs: { id, number, months, monthHeading, lead, tail, ...fix },
+        attrs: { id, number, months, monthHeading, lead, tail, ...row, ...fix },
         content,
       }
     }
     default:
-      return { type: NODES.paragraph, attrs: { id, lead, tail }, content }
+      return { type: NODES.paragraph, attrs: { id, lead, tail, ...row }, content }
   }
 }
 

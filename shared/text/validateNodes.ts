@@ -12,6 +12,7 @@ import { storedCorrections } from '#shared/upgrade/text/corrections/steps.ts'
 import { mayLink } from './mayLink.ts'
 import { isFixAttribute } from './roots.ts'
 import { ATTRIBUTES, LINK, MARKS, NODE_DEPTH, NODES, TEXT_BLOCKS } from './schema.ts'
+import { LINE_ROWS } from '#shared/plan/blocks/row.ts'
 import type { NodeJson } from './toDoc.ts'
 
 const BLOCKS = [...TEXT_BLOCKS, NODES.bulletList, NODES.orderedList, NODES.table, NODES.image]
@@ -59,6 +60,7 @@ const VALUES: Readonly<Record<string, z.ZodType<string | number | number[]>>> = 
   page: z.enum(ORIENTATIONS),
   widths: Text.regex(STORED_WIDTHS),
   columnRole: z.enum(COLUMN_ROLES),
+  row: z.enum(LINE_ROWS),
   file: FileHash,
   width: Pixels,
   height: Pixels,

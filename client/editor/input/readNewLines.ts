@@ -65,10 +65,10 @@ function nodesOf(schema: Schema, { parts, blocks }: Revision, old: readonly Node
     ]),
   )
   return blocks.map(({ block, start, end }, index) => {
-    const { id, kind, level, lead, number = null, monthHeading = null, months = [] } = block
+    const { id, kind, level, lead, number = null, monthHeading = null, months = [], row = null } = block
     const own = old.find((node) => idOf(node) === id)
     const page: unknown = index === 0 ? old[0]?.attrs['page'] : null
-    const attrs = { ...own?.attrs, id, level, lead, number, monthHeading, months: months.join(), page }
+    const attrs = { ...own?.attrs, id, level, lead, number, monthHeading, months: months.join(), page, row }
     const node = schema.node(kind, attrs, source.cut(start - origin, Math.min(end - origin, source.size)))
     const hasSameWords = own?.type === node.type && own.textContent.trim() === node.textContent.trim()
     return hasSameWords ? node.copy(own.content) : node

@@ -24,7 +24,7 @@ function numberOverride(editor: Editor, id: unknown, typed: string): string | nu
   return automatic?.number.trim() === typed.trim() ? null : typed
 }
 
-/** These attributes stay with the first half of a split block. */
+/** After Enter, the next goal or task has the months and the `row` of the one above, and no other attribute. */
 const dataAttributes = (defaults: Readonly<Record<string, string | number | null>>): Attributes =>
   Object.fromEntries(
     Object.entries(defaults)
@@ -33,7 +33,7 @@ const dataAttributes = (defaults: Readonly<Record<string, string | number | null
         name,
         {
           default: value,
-          keepOnSplit: name === 'months',
+          keepOnSplit: name === 'months' || (name === 'row' && 'number' in defaults),
           parseHTML: (element: HTMLElement) => element.getAttribute(`data-${name.toLowerCase()}`) ?? value,
           renderHTML: (attributes: Record<string, unknown>) =>
             attributes[name] === value ? {} : { [`data-${name.toLowerCase()}`]: attributes[name] },

@@ -100,6 +100,7 @@ export async function importFile(
     const result = await runImportJob('readImport', owner, async () => ({
       ...upload,
       ...ids,
+      people: by.guest ? [] : (await store.members.list(by.committee)).map(({ name }) => name),
       into: target && (await store.texts.encoded(id, target.seq)),
     })).catch(explainDeadline)
     const { plan, parts, omitted } = requireRead(result)

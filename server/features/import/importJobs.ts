@@ -16,6 +16,7 @@ import { storedNodes } from '#shared/text/storedNodes.ts'
 import { nodesOfBlocks, writeBlocks } from '#shared/text/toDoc.ts'
 import type { ImportQuery } from '#shared/wire/routes/imports.ts'
 import type { ReadPart } from '#shared/writing/import/readParts.ts'
+import { withOwners } from '#shared/writing/import/withOwners.ts'
 import { type OmittedText, plansToImport } from '#shared/writing/import/withoutPreview.ts'
 import { withPeriod } from '#shared/writing/period.ts'
 import { decode, type EncodedText } from '../../store/text/textJobs.ts'
@@ -72,6 +73,8 @@ export type ImportJob = ImportQuery & {
   client: number
   idPrefix: string
   into: EncodedText | null
+  /** The members' names. */
+  people: readonly string[]
 }
 
 export type ImportJobResult =
@@ -93,6 +96,6 @@ export async function readImport(job: ImportJob): Promise<ImportJobResult> {
   const doc = job.into === null ? new Y.Doc() : decode(job.into)
   if (!isBlank(doc)) return { kind: 'read', parts, omitted, plan: 'not-blank' }
   doc.clientID = job.client
-  const plan = encodePlan(part, doc)
+  const plan = encodePlan(withOwners(part, job.people), doc)
   return plan === null ? { kind: 'unreadable', why: 'too-large' } : { kind: 'read', parts, omitted, plan }
 }

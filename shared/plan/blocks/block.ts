@@ -4,6 +4,7 @@ import type { ImageAttrs } from './image.ts'
 import { hasSignatureLayout, type Orientation } from './layout.ts'
 import type { Mark } from './marks.ts'
 import type { Masthead } from './masthead.ts'
+import type { LineRow } from './row.ts'
 import type { StoredPeriod } from './storedPeriod.ts'
 import type { SummaryRef } from './summaryRef.ts'
 import type { Decisions } from '../decisions/decisions.ts'
@@ -49,6 +50,8 @@ export type Block = {
   months?: readonly number[]
   /** Monthly items only, on the first of a month's run: the heading's source characters up to the item's number (三月份：\n); null is the automatic heading. */
   monthHeading?: string | null
+  /** Goals, monthly items and paragraphs: what the line was decided to be (row.ts). Absent if it is undecided. */
+  row?: LineRow
   /** The stored corrections as one value (shared/plan/decisions/correction.ts); null is none. */
   fix?: string | null
   /** List items only: the list they are in. */

@@ -62,6 +62,8 @@ export const Decision = z
       about: z.literal('owner'),
       ...OfBlock,
       name: z.string(),
+      /** Her name as the line has it, if that is a short one: 老左. */
+      words: z.string().optional(),
       kind: z.enum(['goal', 'monthlyItem']),
       /** The row is at `place`, from 0, among the `count` rows of its kind and block whose sentences have the name. */
       place: z.int().nonnegative(),

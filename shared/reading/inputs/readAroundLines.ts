@@ -4,7 +4,7 @@ import { keepNumbers, type WantedLabel } from '#shared/plan/numbering/keepNumber
 import { type BlockLabel, blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { headOf, sourceOfEachBlock, sourceOf } from '#shared/plan/blocks/sourceOf.ts'
 import type { MarkedHeadings } from '../reader/text.ts'
-import { readSource } from '../reader/lines.ts'
+import { type DecideRows, readSource } from '../reader/lines.ts'
 
 /** A block with the place of its own characters in the text, without the white space around them. */
 type Placed = { block: Block; wanted: WantedLabel; from: number; to: number }
@@ -26,6 +26,7 @@ function around(
   passed: ReadonlySet<number>,
   makeId: () => BlockId,
   marked: MarkedHeadings,
+  decide?: DecideRows,
 ): { front: Front; blocks: Block[] } | null {
   const lines = text.split('\n')
   const kept = lines.flatMap((_, line) => (passed.has(line) ? [] : [line]))
@@ -36,6 +37,7 @@ function around(
     keptLines.join('\n'),
     makeId,
     new Map(kept.flatMap((line, at) => (marked.has(line) ? [[at, marked.get(line) ?? 1] as const] : []))),
+    decide,
   )
   let row = 0
   /** A place among the kept lines as one of the text; they are asked for in order. */
@@ -103,7 +105,8 @@ export function readAroundLines(
   passed: readonly number[],
   makeId: () => BlockId,
   marked: MarkedHeadings,
+  decide?: DecideRows,
 ): { front: Front; blocks: Block[] } {
-  const apart = passed.length === 0 ? null : around(text, new Set(passed), makeId, marked)
-  return apart ?? readSource(text, makeId, marked)
+  const apart = passed.length === 0 ? null : around(text, new Set(passed), makeId, marked, decide)
+  return apart ?? readSource(text, makeId, marked, decide)
 }

@@ -4,7 +4,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { layoutFields } from '#shared/plan/blocks/layout.ts'
 import { placeCells } from '#shared/text/placeCells.ts'
 import { type MarkedHeadings, splitLines, TABLE } from '../reader/text.ts'
-import { joinTitleLines } from '../reader/lines.ts'
+import { type DecideRows, joinTitleLines } from '../reader/lines.ts'
 import { alignBlocks } from './alignBlocks.ts'
 import type { Unreadable } from './decode.ts'
 import type { DocumentText } from './docx/document.ts'
@@ -91,9 +91,13 @@ function widthsOf(
 }
 
 /** A document's words as blocks: lines are read as a plan's, tables stay tables. */
-export function blocksOfText(document: DocumentText, makeId: () => BlockId): PlanContent {
+export function blocksOfText(
+  document: DocumentText,
+  makeId: () => BlockId,
+  decide?: DecideRows,
+): PlanContent {
   const { text, tables, marks = new Map(), aligns = new Map(), passed = [] } = bounded(document)
-  const read = readAroundLines(text, passed, makeId, withCentredTitle(document))
+  const read = readAroundLines(text, passed, makeId, withCentredTitle(document), decide)
   const { front } = read
   const { images = new Map(), files } = document
   const aligned = alignBlocks(front, markBlocks(front, read.blocks, text, marks), aligns)
@@ -128,5 +132,8 @@ export function blocksOfText(document: DocumentText, makeId: () => BlockId): Pla
 }
 
 /** A whole document as a plan, with its red head. */
-export const blocksOfDocument = (document: ImportedSource, makeId: () => BlockId): PlanContent =>
-  document.content ?? takeMasthead(blocksOfText(document, makeId))
+export const blocksOfDocument = (
+  document: ImportedSource,
+  makeId: () => BlockId,
+  decide?: DecideRows,
+): PlanContent => document.content ?? takeMasthead(blocksOfText(document, makeId, decide))

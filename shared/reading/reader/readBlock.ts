@@ -20,6 +20,7 @@ import { readLineRow } from './tables/lineRows.ts'
 import { inheritedItem, itemsInProse } from './items/prose.ts'
 import { taskRecordOf } from './items/records.ts'
 import type { SchemeEvent } from './items/scheme.ts'
+import { asLineRow } from './lineRow.ts'
 import { headerColumns, isTotalRow, spacedColumns } from './phrases/columnNames.ts'
 import {
   coversText,
@@ -234,8 +235,14 @@ function readText(block: Block, context: BlockContext, withTwins: boolean): Bloc
       fixed: [],
     }
   })
-  if (isGoal && goals.length === 0)
-    goals.push({ ...NO_FIGURE, ...deadlineAndOwners(text), block: id, quote: written, metric: written })
+  const plainGoal = (): Goal => ({
+    ...NO_FIGURE,
+    ...deadlineAndOwners(text),
+    block: id,
+    quote: written,
+    metric: written,
+  })
+  if (isGoal && goals.length === 0) goals.push(plainGoal())
 
   const monthly = items.map((reading): MonthlyItem => {
     const { start, end, ...fields } = reading
@@ -252,7 +259,7 @@ function readText(block: Block, context: BlockContext, withTwins: boolean): Bloc
       fixed: [],
     }
   })
-  return {
+  const found = {
     goals,
     monthly,
     hasLostDash: goals.some(
@@ -260,6 +267,8 @@ function readText(block: Block, context: BlockContext, withTwins: boolean): Bloc
     ),
     columns: block.kind === 'paragraph' ? (headerColumns(written) ?? spacedColumns(written)) : null,
   }
+  // The cells of a table in plain text have their own rules.
+  return row === null ? asLineRow(block, found, plainGoal) : found
 }
 
 /** The sections around the work. */

@@ -9,23 +9,25 @@ import { type BlockLabel, blockLabels } from '#shared/plan/numbering/numbering.t
 import { sourceOf } from '#shared/plan/blocks/sourceOf.ts'
 import { type SourceLine, type MarkedHeadings, splitLines } from './text/lines.ts'
 import { LineReader } from './lines/lineReader.ts'
+import type { DecideRows } from './lines/positions.ts'
 import { REPAIRS } from './repairs/repairs.ts'
 
 /** Pinning one irregular number can shift the automatic numbers after it, so it takes several passes. */
 const MAX_PASSES = 8
 
-/** Reads a source text into blocks. `makeId` returns a fresh id for each. */
+/** Reads a source text into blocks. `makeId` returns a fresh id for each, and `decide` says which lines are rows. */
 export function readSource(
   source: string,
   makeId: () => BlockId,
   marked: MarkedHeadings = new Map(),
+  decide?: DecideRows,
 ): { front: Front; blocks: Block[] } {
   const { lines, tail } = splitLines(source)
   const repaired = REPAIRS.reduce<readonly SourceLine[]>(
     (current, { apply }) => apply(current, marked),
     lines,
   )
-  const { blocks, numbers } = new LineReader(repaired, marked).read()
+  const { blocks, numbers } = new LineReader(repaired, marked).read(decide)
   const styles = langOfBlocks(blocks) === 'en' ? ENGLISH_NUMBERING : DEFAULT_NUMBERING
   const numbering = styles.map((sample, index) => numbers.samples.get(index + 1) ?? sample)
   const front: Front = { title: null, organisation: null, period: null, kind: null, numbering }

@@ -3,7 +3,7 @@ import type { Block, HeadingLevel } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { BlockLabel } from '#shared/plan/numbering/numbering.ts'
 import { joinRecords, type NewBlock } from '../reader/entries.ts'
-import { LineReader } from '../reader/lines.ts'
+import { decideRows, LineReader } from '../reader/lines.ts'
 import { joinTimeLines } from '../reader/values.ts'
 import { type SourceLine, splitLines, TABLE, UNFINISHED } from '../reader/text.ts'
 
@@ -121,7 +121,7 @@ export function readTypedParts(parts: readonly TypedPart[]): ReadTypedPart[] {
   })
   const { lines, marked } = linesOf(placed)
   const joined = joinTimeLines(joinRecords(lines))
-  const reader = new LineReader(joined, marked).read()
+  const reader = new LineReader(joined, marked).read(decideRows)
   const partsIn = (range: JoinedRange): ReadTypedPart[] =>
     placed.filter(({ start, end }) => start < range.end && range.start < end)
   offset = 0

@@ -42,7 +42,17 @@ function keepKinds(parts: readonly ReadTypedPart[]): void {
     if (!line || !isKept || isAlike || read.some((one) => one.start < start || one.end > end)) continue
     const number = marker || listMarker(words)
     const text = (marker + words).slice(number.length)
-    part.read = [{ ...block, ...(block.months && { monthHeading: heading }), number, text, start, end }]
+    part.read = [
+      {
+        ...block,
+        row: block.kind === 'goal' ? 'goal' : 'task',
+        ...(block.months && { monthHeading: heading }),
+        number,
+        text,
+        start,
+        end,
+      },
+    ]
   }
 }
 

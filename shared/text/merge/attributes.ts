@@ -18,6 +18,7 @@ const INCIDENTAL = new Set([
   'id',
   'lead',
   'tail',
+  'row',
   'number',
   'monthHeading',
   'listItem',

@@ -1,6 +1,7 @@
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
 import { blocksOfDocument, type ImportedSource } from '#shared/reading/inputs/textToBlocks.ts'
+import { decideRows } from '#shared/reading/reader/lines.ts'
 import { planOfTaskSheet } from './planOfTaskSheet.ts'
 import { takeAnnex } from './takeAnnex.ts'
 import { takeTaskSheet } from './takeTaskSheet.ts'
@@ -24,7 +25,7 @@ export function importPlan(
     return { front, blocks: [...blocks], unused }
   }
   const taken = takeAnnex(document)
-  const read = toBlocks(taken?.document ?? document, makeId)
+  const read = toBlocks(taken?.document ?? document, makeId, decideRows)
   // A JSON export keeps what it stored.
   const dated = document.content ? read : withImportedPeriod(read, makeId)
   const content = { ...read, front: dated.front, blocks: [...dated.blocks] }

@@ -1,5 +1,5 @@
 import type { Block, Front } from '#shared/plan/blocks/block.ts'
-import { readSource } from '#shared/reading/reader/lines.ts'
+import { decideRows, readSource } from '#shared/reading/reader/lines.ts'
 import { newBlockId } from '../../../editor/schema/ids.ts'
 import { currentLanguage, type Language } from '../../../i18n/language.ts'
 import { planYear } from '../../../lib/planYear.ts'
@@ -20,7 +20,7 @@ export function readTemplate(name: TemplateName, today = new Date()): { front: F
   const year = planYear(today)
   const template = isAssociationName(name) ? ASSOCIATION_TEMPLATES[name].text : TEXTS[currentLanguage()][name]
   const text = template.replaceAll('{year}', String(year)).replaceAll('{next}', String(year + 1))
-  const { front, blocks } = readSource(text, newBlockId)
+  const { front, blocks } = readSource(text, newBlockId, new Map(), decideRows)
   // A blank plan has a line to write on under its title.
   const line: Block = { id: newBlockId(), kind: 'paragraph', text: '' }
   return { front, blocks: name === 'blank' ? [...blocks, line] : blocks }

@@ -12,9 +12,14 @@ export const maskFields = memoizeRecent((text: string): string =>
   fieldsIn(text).reduce((rest, { start, to }) => rest.slice(0, start).padEnd(to) + rest.slice(to), text),
 )
 
+type Person = Pick<OwnerAnswer, 'name' | 'words'>
+
+const formsOf = ({ name, words = name }: Person): Set<string> => new Set([name, words, givenName(name)])
+
 /** Where words name a person, or -1. Dev stands for Dev Patel, but Dev Singh does not. */
-function indexOfName(words: string, name: string): number {
-  for (const form of new Set([name, givenName(name)]))
+function indexOfName(words: string, person: Person): number {
+  const { name } = person
+  for (const form of formsOf(person))
     for (let at = words.indexOf(form); at >= 0; at = words.indexOf(form, at + 1)) {
       const end = at + form.length
       const isAnother = form !== name && /^ \p{Lu}\p{Ll}/u.test(words.slice(end, end + 3))
@@ -29,9 +34,10 @@ function sentenceOf(text: string, row: Reading): string {
 }
 
 /** Those of a block's rows of one kind whose sentences have a name. */
-const rowsNaming = (text: string, rows: readonly Reading[], name: string, isAlone: boolean): Reading[] =>
+const rowsNaming = (text: string, rows: readonly Reading[], person: Person, isAlone: boolean): Reading[] =>
   rows.filter(
-    (row) => indexOfName(isAlone && rows.length === 1 ? maskFields(text) : sentenceOf(text, row), name) >= 0,
+    (row) =>
+      indexOfName(isAlone && rows.length === 1 ? maskFields(text) : sentenceOf(text, row), person) >= 0,
   )
 
 /** The row that an answer is about. There is none if the name is gone, or if it is unsure which row was meant. */
@@ -40,10 +46,10 @@ export function rowOfAnswer(
   rows: readonly Reading[],
   answer: OwnerAnswer,
 ): Reading | undefined {
-  const { name, kind, place, count, isAlone } = answer
+  const { kind, place, count, isAlone } = answer
   const alike = rows.filter((row) => kindOf(row) === kind)
   // A line's only task may have become a goal.
-  const naming = rowsNaming(text, alike.length === 0 && isAlone ? rows : alike, name, isAlone)
+  const naming = rowsNaming(text, alike.length === 0 && isAlone ? rows : alike, answer, isAlone)
   return naming.length === count ? naming[place] : undefined
 }
 
@@ -53,27 +59,41 @@ export function answerFor(
   rows: readonly Reading[],
   row: Reading,
   name: string,
+  words = name,
 ): OwnerAnswer | undefined {
+  const person = { name, ...(![name, givenName(name)].includes(words) && { words }) }
   const kind = kindOf(row)
   const alike = rows.filter((one) => kindOf(one) === kind)
   const isAlone = alike.length === 1
-  const naming = rowsNaming(text, alike, name, isAlone)
+  const naming = rowsNaming(text, alike, person, isAlone)
   const place = naming.indexOf(row)
   return place < 0
     ? undefined
-    : { about: 'owner', block: row.block, name, kind, place, count: naming.length, isAlone, isGiven: true }
+    : {
+        about: 'owner',
+        block: row.block,
+        ...person,
+        kind,
+        place,
+        count: naming.length,
+        isAlone,
+        isGiven: true,
+      }
 }
 
 /** The names come before those that the rules read, and replace a guess. A label has the last word. */
-function withOwners(text: string, placed: PlacedEntry, names: readonly string[]): PlacedEntry {
+function withOwners(text: string, placed: PlacedEntry, people: readonly Person[]): PlacedEntry {
   const { reading } = placed
   const { owners: stated, ...spans } = placed.spans
   const { owners: written, ...words } = reading.words ?? {}
   const isKeptAsWords = written !== undefined && reading.owners.length === 0
-  if (names.length === 0 || stated?.[0]?.label !== undefined || isKeptAsWords) return placed
-  const named = names.toSorted((a, b) => indexOfName(text, a) - indexOfName(text, b))
+  if (people.length === 0 || stated?.[0]?.label !== undefined || isKeptAsWords) return placed
+  const inOrder = people.toSorted((a, b) => indexOfName(text, a) - indexOfName(text, b))
+  const named = [...new Set(inOrder.map(({ name }) => name))]
+  // The rules may have taken 我和陈晓燕 or 陈晓燕同志 for a name.
+  const isNamed = (read: string): boolean => people.some((one) => indexOfName(read, one) >= 0)
   const read = areGuessedOwners(text, reading.owners) ? [] : reading.owners
-  const owners = [...new Set([...named, ...read.filter((name) => !named.map(givenName).includes(name))])]
+  const owners = [...new Set([...named, ...read.filter((name) => !isNamed(name))])]
   const owner = named.join(separatorFor(named.join('')))
   const values = { owners, ...('task' in reading && { owner }), ...(reading.words && { words }) }
   return { ...placed, spans, reading: { ...reading, ...values } }
@@ -91,8 +111,6 @@ export function withNamedOwners<T extends Readings>(
     answers.filter(({ isGiven }) => isGiven),
     (answer) => rowOfAnswer(text, rows, answer),
   )
-  const entries = found.entries.map((one) =>
-    withOwners(text, one, [...new Set(byRow.get(one.reading)?.map(({ name }) => name))]),
-  )
+  const entries = found.entries.map((one) => withOwners(text, one, byRow.get(one.reading) ?? []))
   return withEntries(found.readings, entries)
 }

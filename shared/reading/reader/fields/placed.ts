@@ -20,7 +20,12 @@ import { type FieldSpans, kindOf, overlap, quoteSpan, type Reading, statedSpans 
 import { withLaterSums, withStatedBudgets } from './statedBudgets.ts'
 import { parseField } from './values.ts'
 
-export type Readings = { goals: Goal[]; monthly: MonthlyItem[] }
+export type Readings = {
+  goals: Goal[]
+  monthly: MonthlyItem[]
+  /** Set for a line that is a row, whose cost is known already: the words of that cost, or null if no one figure gives it. */
+  price?: Span | null
+}
 /** An entry with the range of its own words, the spans of its values, and the tails that follow it. */
 export type PlacedEntry = Span & { reading: Reading; spans: FieldSpans; tails: Tail[] }
 /** A block's readings, and the same goals and items with their places. */
@@ -36,12 +41,13 @@ export function withEntries<T extends Readings>(readings: T, entries: PlacedEntr
 export const isProseBlock = ({ kind }: Block): boolean => kind !== 'monthlyItem' && kind !== 'cell'
 
 /** The entries of a text that has no fields. */
-export function placeAll(text: string, { goals, monthly }: Readings, inProse: boolean): PlacedEntry[] {
+export function placeAll(text: string, { goals, monthly, price }: Readings, isProse: boolean): PlacedEntry[] {
+  const inProse = isProse && price === undefined
   const items = inProse ? withLaterSums(text, monthly) : monthly
   return [...(inProse ? withStatedBudgets(text, goals, items) : goals), ...items].map((reading) => ({
     ...quoteSpan(reading),
     reading,
-    spans: statedSpans(text, reading),
+    spans: { ...(price && reading.amount && { budget: [price] }), ...statedSpans(text, reading) },
     tails: [],
   }))
 }

@@ -50,6 +50,7 @@ import {
   stageHeadingLength,
   standardHeadingLength,
 } from './outline.ts'
+import type { DecideRows } from './positions.ts'
 import { endsSchedule } from './scheduleEnds.ts'
 import { type Survey, surveyOf } from './survey.ts'
 import { TableLines } from './tableLines.ts'
@@ -65,7 +66,7 @@ const RUNS_ON = /^[A-Z][a-z]+ (?!(?:to|and|or|through|thru|until) [A-Z])[a-z][^:
  * styles; 3 and 4 (1、, （1）) are list styles.
  */
 export class LineReader {
-  readonly blocks: NewBlock[] = []
+  blocks: NewBlock[] = []
   readonly numbers = new NumberTracker()
   private readonly lines: readonly SourceLine[]
   private readonly marked: MarkedHeadings
@@ -88,10 +89,19 @@ export class LineReader {
     this.survey = surveyOf(lines, marked)
   }
 
-  read(): this {
-    for (const index of this.lines.keys()) this.readLine(index)
+  /** Without `decide`, no block says what its line is. */
+  read(decide?: DecideRows): this {
+    const fixed = new Set<NewBlock | undefined>()
+    const { review, signingMonthIndex } = this.survey
+    for (const [index, { isSideCell, kind }] of this.lines.entries()) {
+      this.readLine(index)
+      const isInReview = review !== null && index >= review.from && index < review.to
+      if (isInReview || isSideCell || kind === 'paragraph' || index === signingMonthIndex)
+        fixed.add(this.blocks.at(-1))
+    }
     this.month.end()
     releaseYearRound(this.blocks)
+    if (decide) this.blocks = decide(this.blocks, (block) => fixed.has(block))
     return this
   }
 

@@ -166,6 +166,14 @@ function wrapWidth(lines: readonly SourceLine[]): number | null {
   return isWrapped ? widest - WRAP_TOLERANCE : null
 }
 
+/** Whether the author starts lines in lower case even where nothing runs on. A small letter is then no sign of a wrap. */
+const writesLowerCase = (lines: readonly SourceLine[]): boolean =>
+  lines.filter(
+    ({ lead, text }, at) =>
+      /^[a-z]+ /u.test(text) &&
+      (/\n\s*\n/u.test(lead) || (lines[at - 1]?.text.length ?? 0) < MIN_ENGLISH_LENGTH),
+  ).length > 1
+
 /** Joins the lines of wrapped sentences. A line styled as a heading is never joined. */
 export function joinWrappedLines(
   lines: readonly SourceLine[],
@@ -173,12 +181,14 @@ export function joinWrappedLines(
 ): SourceLine[] {
   const width = wrapWidth(lines)
   const result: SourceLine[] = []
+  const isLowerCase = writesLowerCase(lines)
   let above = ''
   for (const line of lines) {
     const last = result.at(-1)
     const isFull = width !== null && displayWidth(above) >= width
     const isMarked = marked.has(line.sourceLine) || (last !== undefined && marked.has(last.sourceLine))
-    const isJoined = isWrap(above, line.text, isFull) && (isFull || !areDatedEntries(above, line.text))
+    const below = isLowerCase ? line.text.replace(/^[a-z]/u, (letter) => letter.toUpperCase()) : line.text
+    const isJoined = isWrap(above, below, isFull) && (isFull || !areDatedEntries(above, line.text))
     if (last !== undefined && !isMarked && isJoined)
       result[result.length - 1] = { ...last, text: `${last.text}${line.lead}${line.text}` }
     else result.push(line)

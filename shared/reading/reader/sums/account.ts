@@ -14,6 +14,8 @@ import { isDoubtful } from '../fields/doubts.ts'
 import { costOf } from './entryCost.ts'
 import type { FoundSum } from './found.ts'
 import { linesWithSums, type SumText, withoutDuplicates } from './lines.ts'
+import { totalOf } from './rowSums.ts'
+import { isEqualByValue } from '../items/readerState.ts'
 import { type SumAccount, isAuthored, isBudgetLine, openAccounts } from './proposals.ts'
 import {
   checkTotals,
@@ -71,6 +73,18 @@ const isFactorOf = (cost: Sum, goal: Goal): boolean =>
   overlap(quoteSpan(goal), quoteSpan(cost)) &&
   cost.quote.split(/\s*[×xX*＊]\s*/u).includes(`${goal.value}${goal.unit}`)
 
+/** A row costs what the counted sums of its line come to. */
+function setCost(
+  row: Reading,
+  accounts: readonly SumAccount[],
+  corrected: Map<Reading, Reading | null>,
+): void {
+  const counted = accounts.filter(({ role, entries }) => role === 'counted' && entries.length > 0)
+  const amount = totalOf(counted.map((one) => one.amount))
+  if (isEqualByValue(amount, row.amount ?? null)) return
+  corrected.set(row, { ...withoutBudget(row), ...(amount && { amount }) })
+}
+
 /** What the account makes of the entries that it changes; null for one that was only a misread sum. */
 function correctedEntries(
   plan: Plan,
@@ -114,6 +128,7 @@ function correctedEntries(
         corrected.set(entry, { ...entry, amount, doubt: isDoubtful(entry) ? null : entry.doubt })
     }
   }
+  for (const [row, own] of Map.groupBy(accounts, (one) => one.row)) if (row) setCost(row, own, corrected)
   return corrected
 }
 

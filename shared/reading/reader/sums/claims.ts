@@ -9,6 +9,7 @@ import type { Reading } from '../fields/spans.ts'
 import { isDoubtful } from '../fields/doubts.ts'
 import { isSameBudget } from './entryCost.ts'
 import type { SumLine } from './lines.ts'
+import { hasBudgetLabel } from './rowSums.ts'
 import { isTotalLine } from './stated.ts'
 
 type LineSum = SumLine['sums'][number]
@@ -19,6 +20,8 @@ export type Claims = {
   /** The sums that only repeat an entry's budget, or work it out. */
   repeats: Set<LineSum>
   targets: Map<LineSum, Goal>
+  /** The goal or task of each line that is one row and has no labelled budget. Any sum of the line can be its cost. */
+  rows: Map<SumLine, Reading>
 }
 
 const isInQuote = ({ sum, end }: LineSum, { block, start, quote }: Reading): boolean =>
@@ -84,9 +87,33 @@ function nearest(sums: readonly LineSum[], { block, start }: Reading): readonly 
   return sums.slice(from, from + MAX_NEAR)
 }
 
+function rowsOf(
+  { goals, monthly }: Plan,
+  lines: readonly SumLine[],
+  byBlock: ReadonlyMap<string, readonly LineSum[]>,
+): Claims['rows'] {
+  const decided = lines.filter(({ row }) => row === 'goal' || row === 'task')
+  const entries = Map.groupBy(decided.length === 0 ? [] : [...monthly, ...goals], ({ block }) => block)
+  return new Map(
+    decided.flatMap((line): [SumLine, Reading][] => {
+      const { id = '', text = '' } = line.blocks[0] ?? {}
+      const [entry, ...others] = entries.get(id as Block['id']) ?? []
+      const hasLabel = byBlock.get(id)?.some(({ isLabelled }) => isLabelled) || hasBudgetLabel(text)
+      // Words that a member marked may be further rows, with sums of their own.
+      const isAlone = others.every((one) => 'metric' in one && !one.amount)
+      return entry && isAlone && !hasLabel && !entry.fixed.includes('amount') ? [[line, entry]] : []
+    }),
+  )
+}
+
 export function claimsOf(plan: Plan, lines: readonly SumLine[], blocks: readonly Block[]): Claims {
   const byBlock = sumsByBlock(lines, blocks)
-  const claims: Claims = { budgets: new Map(), repeats: new Set(), targets: new Map() }
+  const claims: Claims = {
+    budgets: new Map(),
+    repeats: new Set(),
+    targets: new Map(),
+    rows: rowsOf(plan, lines, byBlock),
+  }
   for (const goal of plan.goals) {
     const target = nearest(byBlock.get(goal.block) ?? [], goal).find((one) => {
       const isLabelled = goal.words?.target?.includes(one.sum.quote)

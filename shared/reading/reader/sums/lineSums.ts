@@ -175,7 +175,7 @@ const endsClauseOf = (text: string, previous: Span, { start, end }: Span): boole
   /[)）]/u.test(text.charAt(end)) &&
   /^[（(][^（()）]*$/u.test(text.slice(previous.end, start).replace(REST_OF_VALUE, ''))
 
-function sumsOf(block: LiveBlock, values: readonly Value[]): LineSum[] {
+export function sumsOf(block: LiveBlock, values: readonly Value[]): LineSum[] {
   const { text, kind, level = '', list } = block
   const marker = markerLength(text)
   const style = `${kind}${level} ${list?.depth ?? ''} ${numberStyleOf(text.slice(0, marker))}`
@@ -241,11 +241,14 @@ const restates = (text: string, value: Value, previous: Value | undefined): bool
   !/\d/u.test(text.slice(previous.start, previous.end)) &&
   /^整? ?[（(](?:小[写寫][：:]?)?$/u.test(text.slice(previous.end, value.start))
 
-export const lineSums = memoizeWeak((block: LiveBlock): LineSum[] => {
-  const { text } = block
-  const values = withWorking(text, valuesIn(text))
+/** The sums that name their currency or are called a budget, each with its working. */
+export const valuesOf = (text: string): Value[] =>
+  withWorking(text, valuesIn(text))
     .filter((value, at, all) => !restates(text, value, all[at - 1]))
     .map((value) => withRate(text, value))
+
+export const lineSums = memoizeWeak((block: LiveBlock): LineSum[] => {
+  const values = valuesOf(block.text)
   return values.length === 0 ? [] : sumsOf(block, values)
 })
 

@@ -1,5 +1,6 @@
 /** The lines and table rows that have sums, each with what its place in the plan says about them. */
 import type { Block } from '#shared/plan/blocks/block.ts'
+import { type LineRow, rowOf } from '#shared/plan/blocks/row.ts'
 import { cacheByInputs, memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Plan, Section, SectionKind } from '#shared/plan/plan.ts'
 import { statedUnit } from '../tables/cells.ts'
@@ -11,6 +12,7 @@ import { toSimplified } from '../text/toSimplified.ts'
 import { MONEY_WORD, SPENDING_WORD } from '../values/budgetWords.ts'
 import { type FoundSum, INCOME, sumShapeOf } from './found.ts'
 import { bareSum, type LineSum, lineSums } from './lineSums.ts'
+import { rowSums } from './rowSums.ts'
 import { sumCellsOf, type SumRow, tableSums } from './tableSums.ts'
 
 /** What the sums under a heading are: spending, income, another year's, or not known. */
@@ -25,8 +27,13 @@ export type SumLine = {
   scope: object
   /** Whether `scope` is a part of a section about other work. */
   isNested: boolean
+  /** It is a row of a table. */
   isRow: boolean
+  /** What the line was decided to be. */
+  row?: LineRow
 }
+
+const ROW_TOPICS: Partial<Record<LineRow, Topic>> = { cost: 'budget', income: 'income' }
 
 const NAMES_SPENDING = withFlags('i', SPENDING_WORD)
 const NAMES_MONEY = withFlags('i', MONEY_WORD, SPENDING_WORD)
@@ -176,8 +183,10 @@ function findLines(plan: Outline, blocks: readonly Block[], currency: string): S
   const place = new Place()
   for (let at = 0, block = blocks[0]; block !== undefined; block = blocks[++at]) {
     const isRow = block.kind === 'cell' || hasCells(block)
-    const written = isRow ? [] : lineSums(block)
-    const mayBeBare = written.length === 0 && !isRow && place.isBudget
+    const row = isRow ? undefined : rowOf(block)
+    const isDecided = row !== undefined
+    const written = isRow ? [] : isDecided ? rowSums(block) : lineSums(block)
+    const mayBeBare = written.length === 0 && !isRow && !isDecided && place.isBudget
     const own = mayBeBare ? bareSum(block, place.unit, currency) : written
     const section = block.kind === 'heading' ? sections.get(block.id) : undefined
     if (section)
@@ -187,7 +196,7 @@ function findLines(plan: Outline, blocks: readonly Block[], currency: string): S
     const mayGiveUnit = place.topic !== 'none' || (next && (next.kind === 'cell' || hasCells(next)))
     if (!isRow && mayGiveUnit) place.unit = unitIn(block) ?? place.unit
     if (!isRow && own.length === 0) continue
-    const topic: Topic = reviewed.has(block.id) ? 'past' : place.topic
+    const topic: Topic = reviewed.has(block.id) ? 'past' : ((row && ROW_TOPICS[row]) ?? place.topic)
     // A heading with a bare figure may have ended the budget section.
     if (mayBeBare && topic === 'none') continue
     const { outer, label, unit = currency } = place
@@ -197,13 +206,14 @@ function findLines(plan: Outline, blocks: readonly Block[], currency: string): S
       scope: outer ?? label ?? (isRow ? block : (place.sections.at(-1) ?? plan)),
       isNested: place.sections.length > 0 && outer !== place.sections[0],
       isRow,
+      ...(isDecided && { row }),
     }
     const rows = isRow ? tableAt(blocks, at) : [[block]]
     const sums = isRow
       ? cachedTableSums(rows, block, { unit, isBudget: topic !== 'none', period: plan.period })
       : [own]
-    for (const [index, row] of rows.entries())
-      if (sums[index]?.length) lines.push({ ...shared, blocks: row, sums: sums[index] })
+    for (const [index, cells] of rows.entries())
+      if (sums[index]?.length) lines.push({ ...shared, blocks: cells, sums: sums[index] })
     at += Math.max(0, rows.flat().length - 1)
     if (isRow && !outer) place.endLabel()
   }

@@ -1,4 +1,6 @@
 /** The role that each sum has by its own words and place, or by a member's decision. */
+import { planRange } from '#shared/plan/calendar/spans.ts'
+import { times } from '#shared/plan/numbering/numerals.ts'
 import type { SumRole } from '#shared/plan/decisions/decision.ts'
 import { decidedBlocks, decisionOn, type Decisions } from '#shared/plan/decisions/decisions.ts'
 import { decidedRole, reasonToAsk, refOfSum, rowState } from '#shared/plan/decisions/parts.ts'
@@ -13,6 +15,8 @@ import { balanceLabelOf } from './balanceLabels.ts'
 import type { Claims } from './claims.ts'
 import { costOf } from './entryCost.ts'
 import { isNameAndPrice, type SumLine } from './lines.ts'
+import { paymentsIn } from './rates.ts'
+import { timesPaid } from './repeats.ts'
 import { hasPeriod, isOtherTime, limitsAllSpending } from './stated.ts'
 
 type Found = SumLine['sums'][number]
@@ -33,12 +37,15 @@ export type SumAccount = {
   entries: readonly Reading[]
   /** The goal whose target it is. */
   goal: Goal | undefined
+  /** The goal or task that its line is. That row's amount is what its line's counted sums come to. */
+  row: Reading | undefined
   parts?: Amount
 }
 
 type Proposal = Pick<SumAccount, 'role' | 'reason'>
 
 const COUNTED: Proposal = { role: 'counted', reason: '' }
+const INCOME: Proposal = { role: 'income', reason: '' }
 const SUBTOTAL: Proposal = { role: 'subtotal', reason: '' }
 const leftOut = (reason: string): Proposal => ({ role: 'leftOut', reason })
 
@@ -106,6 +113,39 @@ function isOwnLimit({ shape, sum, isLabelled }: Found, { blocks: [block], isRow 
   )
 }
 
+/** A rate for a period is paid in each of its task's months, or else of the plan's. Any other stays a rate. */
+function paidInAll(amount: Amount, row: Reading | undefined, plan: Plan): Amount {
+  if (amount.per === undefined) return amount
+  const range = planRange(plan)
+  const task = row && 'task' in row ? row : undefined
+  const months = task?.months.length || (range ? range.to - range.from + 1 : 0)
+  const count = (task && timesPaid(task, amount.per, range)) ?? paymentsIn(months, amount.per)
+  if (count === null) return amount
+  return {
+    ...withoutRate(amount),
+    value: times(amount.value, count),
+    valueMax: amount.valueMax && times(amount.valueMax, count),
+  }
+}
+
+/** The role of a sum in a line that is known to be a row. Undefined leaves it to the rules for any line. */
+function proposeInRow(
+  { shape }: Found,
+  line: SumLine,
+  amount: Amount,
+  row: Reading | undefined,
+  goal: Goal | undefined,
+): Proposal | undefined {
+  if (line.topic === 'past') return undefined
+  if (goal && line.row === 'goal') return leftOut('target')
+  if (shape === 'part') return SUBTOTAL
+  const isPrice = (shape === 'plain' || shape === 'rate') && amount.per === undefined
+  if (line.row === 'income' && (shape === 'total' || shape === 'subtotal')) return leftOut('income')
+  if (shape === 'income' || (line.row === 'income' && (isPrice || shape === 'unclear'))) return INCOME
+  if (isPrice && (row || line.row === 'cost')) return COUNTED
+  return row ? leftOut(shape) : undefined
+}
+
 /** A member who counts a rate says that it is paid once: 每年500元. */
 const withoutRate = ({ per: _per, ...amount }: Amount): Amount => amount
 
@@ -142,7 +182,8 @@ export function openAccounts(
   return lines.flatMap((line) =>
     line.sums.map((found): SumAccount => {
       const { sum } = found
-      const [claimants = [], goal] = [claims.budgets.get(found), claims.targets.get(found)]
+      const row = claims.rows.get(line)
+      const [claimants = [], goal] = [row ? [] : claims.budgets.get(found), claims.targets.get(found)]
       const asked = judged.has(sum.block) ? reasonToAsk(refOfSum(sum), decisions) : undefined
       const decided = judged.has(sum.block) && !asked ? decidedRole(sum, decisions) : undefined
       const isTaken = (entry: Reading): boolean =>
@@ -152,15 +193,18 @@ export function openAccounts(
         (decided === undefined && isOwnLimit(found, line) && !isAuthored(entry, line, decisions)) ||
         (decided !== undefined && decided !== 'counted')
       const entries = claimants.filter((entry) => !isTaken(entry))
-      const { role, reason } = asked ? leftOut(asked) : proposalFor(found, line, entries[0], goal)
-      const amount =
+      const written =
         sum.amount.unit === '' && currency !== '' ? { ...sum.amount, unit: currency } : sum.amount
+      const amount = line.row ? paidInAll(written, row, plan) : written
+      const byRow = line.row && (row || entries.length === 0) && proposeInRow(found, line, amount, row, goal)
+      const { role, reason } = asked ? leftOut(asked) : byRow || proposalFor(found, line, entries[0], goal)
       return {
         found,
         line,
         claimants,
-        entries,
-        goal,
+        entries: row && (decided ?? role) === 'counted' ? [row] : entries,
+        goal: row ? undefined : goal,
+        row,
         amount:
           decided === 'counted' || decided === 'income' || decided === 'stated'
             ? withoutRate(amount)
@@ -170,7 +214,9 @@ export function openAccounts(
         isAsked: asked !== undefined,
         isDecided:
           decided !== undefined ||
-          (goal !== undefined && reason === 'target' && isAuthored(goal, line, decisions)),
+          (goal !== undefined &&
+            reason === 'target' &&
+            (line.row === 'goal' || isAuthored(goal, line, decisions))),
       }
     }),
   )

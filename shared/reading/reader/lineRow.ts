@@ -1,0 +1,69 @@
+/** Makes the reading of a line agree with what the line was decided to be. */
+import type { Block } from '#shared/plan/blocks/block.ts'
+import { rowOf } from '#shared/plan/blocks/row.ts'
+import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
+import { isDoubtful } from './fields/doubts.ts'
+import type { Readings } from './fields/placed.ts'
+import { looseMonths } from './phrases/looseMonths.ts'
+import { type RowSum, rowSums, totalOf } from './sums/rowSums.ts'
+
+/** The rate of a line with no other cost stays the row's amount, and the account says how often it is paid. */
+function costsOf(block: Block): RowSum[] {
+  const sums = rowSums(block)
+  const prices = sums.filter(({ shape }) => shape === 'plain')
+  return prices.length > 0 ? prices : sums.filter(({ shape }) => shape === 'rate').slice(0, 1)
+}
+
+/** The words of a row's cost, if they are one figure that a new one can replace. */
+function priceOf([only, other]: readonly RowSum[]): Pick<Readings, 'price'> {
+  if (only === undefined || other !== undefined || only.isWorked) return { price: null }
+  return { price: { start: only.sum.start, end: only.end } }
+}
+
+const QUARTER = 3
+
+/** A task has the month that its line names in any case, also under a quarter's heading. */
+function withMonths(item: MonthlyItem): MonthlyItem {
+  const isOpen = item.months.length === 0 || item.months.length === QUARTER
+  const [phrase, other] = isOpen ? looseMonths(item.quote) : []
+  const fits =
+    item.months.length === 0 || (!other && phrase?.months.every((month) => item.months.includes(month)))
+  return phrase && fits ? { ...item, months: phrase.months, part: phrase.part } : item
+}
+
+/** The 400元 and 52人 of 每人400元，共52人 are no targets. */
+const isFigureOfCost = ({ value }: Goal, costs: readonly RowSum[]): boolean =>
+  value !== null &&
+  costs.some(
+    ({ sum, isWorked }) =>
+      sum.amount.value === value ||
+      (isWorked && sum.amount.value % value === 0 && sum.quote.includes(String(value))),
+  )
+
+/** `plainGoal` is the line as a goal without a figure. A line that is undecided keeps its reading. */
+export function asLineRow<T extends Readings>(written: Block, found: T, plainGoal: () => Goal): T {
+  const row = rowOf(written)
+  if (row === undefined) return found
+  if (row !== 'goal' && row !== 'task') return { ...found, goals: [], monthly: [] }
+  // Offsets are those of the text without struck words here.
+  const block = 'offsets' in written ? { ...written, offsets: undefined } : written
+  const costs = costsOf(block)
+  const amount = totalOf(costs.map(({ sum }) => sum.amount))
+  if (row === 'task') {
+    const monthly = found.monthly.map((item) => ({
+      ...withMonths(item),
+      amount,
+      doubt: isDoubtful(item) ? null : item.doubt,
+    }))
+    // 招募新成员，力争达到20人 also sets a target. Beside a price, a figure is its count.
+    const goals = rowSums(block).length > 0 ? [] : found.goals
+    return { ...found, goals, monthly, ...priceOf(costs) }
+  }
+  const [first = plainGoal(), ...others] = found.goals.filter((goal) => !isFigureOfCost(goal, costs))
+  return {
+    ...found,
+    goals: [{ ...first, ...(amount && { amount }) }, ...others],
+    monthly: [],
+    ...priceOf(costs),
+  }
+}

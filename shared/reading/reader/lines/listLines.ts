@@ -1,0 +1,118 @@
+/** What a line's own words say about its place in a list. */
+import type { BlockId } from '#shared/plan/ids.ts'
+import { isPeriodLine } from '../front/period.ts'
+import { isPastSection, isReportHeading, isTimeHeading, sectionKind } from '../front/sections.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
+import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
+import type { NewBlock } from '../items/monthRun.ts'
+import { labelledTime } from '../items/records.ts'
+import { festivalIn } from '../phrases/festivals.ts'
+import { timesIn } from '../phrases/times.ts'
+import { looseMonths } from '../phrases/looseMonths.ts'
+import { topicOf } from '../sums/lines.ts'
+import { INCOME, rowSums } from '../sums/rowSums.ts'
+import { sentencesIn, trimTrailing } from '../text/clauses.ts'
+import { TABLE } from '../text/lines.ts'
+import { withFlags, words } from '../text/patterns.ts'
+import { toSimplified } from '../text/toSimplified.ts'
+import { dateLabel, hasNoTasks } from './lineKinds.ts'
+
+/** What the lines below a heading or a label are. Under `prose` and `past`, position decides nothing. */
+export type ListOf = 'aims' | 'costs' | 'income' | 'past' | 'prose' | 'other'
+
+const isChinese = (text: string): boolean => /\p{Script=Han}/u.test(text)
+const isWithin = (text: string, characters: number): boolean =>
+  text.length <= (isChinese(text) ? characters : 2.5 * characters)
+
+const MAX_LABEL = 14
+const MAX_LIST_LINE = 60
+const MAX_PRICED_LINE = 30
+
+/** 1.2, (a), A. and [ ] mark a list's line too. */
+const OTHER_MARKER = /^(?:\d{1,2}\.\d{1,2} +(?=\p{Lu})|\([a-z]\) +|[A-H]\. +|\[ ?\] +)/u
+export function markerOf(text: string): string {
+  const number = typedNumber(text)
+  return number && number.level < 3 ? number.text : listMarker(text) || (OTHER_MARKER.exec(text)?.[0] ?? '')
+}
+
+/** Longer lines, and those that divide at a semicolon into several dated parts, are prose. */
+export const isListLine = (text: string): boolean =>
+  isWithin(text, MAX_LIST_LINE) &&
+  !/[\n\t：:]$|[\n\t]/u.test(text) &&
+  !text.includes(TABLE) &&
+  text.split(/[；;]/u).filter((part) => looseMonths(part).length > 0).length < 2
+
+const AIMS = withFlags('i', words`做到 达到 priorit \baiming\b \bwant\b \bsuccess\b`)
+
+/** The list that a heading opens, or a short line that is only a label. */
+export function labelOf({ kind, level, text }: NewBlock): ListOf | undefined {
+  const label = trimTrailing(toSimplified(text.slice(markerOf(text).length)), '：:。')
+  const isHeading = kind === 'heading'
+  if (level === 0) return isReportHeading(text) ? 'past' : undefined
+  if (isHeading && isPastSection(text, false)) return 'past'
+  const endsInColon = /[：:]$/u.test(text)
+  const isLabel = !/[\d，,。：:]/u.test(label) && isWithin(label, endsInColon ? 2 * MAX_LABEL : MAX_LABEL)
+  if (
+    !isHeading &&
+    (!isLabel || (!endsInColon && (markerOf(text) !== '' || !isWithin(label, MAX_LABEL - 4))))
+  )
+    return undefined
+  const [about, topic] = [sectionKind(label), topicOf({ text })]
+  if (about === 'goals' || (isLabel && AIMS.test(label))) return 'aims'
+  if (topic === 'income' || (topic === 'none' && INCOME.test(label))) return 'income'
+  if (topic === 'past') return 'past'
+  if (topic === 'budget' || (isHeading && about === 'budget')) return 'costs'
+  if (isHeading && (isTimeHeading(text) || ['guiding', 'principles', 'closing'].includes(about)))
+    return 'prose'
+  return endsInColon || about === 'schedule' ? 'other' : undefined
+}
+
+/** Aim: 150 members, 目标一：…: a line that calls itself a goal. */
+export function isAim(text: string): boolean {
+  const [, label] = /^([^：:，,。]{2,12})[：:]./u.exec(text.slice(markerOf(text).length)) ?? []
+  return label !== undefined && (sectionKind(label) === 'goals' || AIMS.test(toSimplified(label)))
+}
+
+const AROUND_DATE = /\b(?:before|after|between|by|until|from|on|in|the|end|of)\b|[年月日]/giu
+const PAST_OR_OFF = /[去上前]年|\b(?:last (?:year|time)|adopted|dated?:|next meeting)/iu
+
+/** 国庆办展览, 暑假放电影, 年底写总结: a time that is no month's name, before some work. */
+function startsWithOccasion(line: string): boolean {
+  const [first] = timesIn(line)
+  const end = first?.start === 0 && first.time.months?.length ? first.end : 0
+  const festival = festivalIn(line) ?? ''
+  const length = end || (line.startsWith(festival) ? festival.length : 0)
+  return length > 0 && /\p{L}{2}/u.test(line.slice(length)) && !hasNoTasks(line.slice(length))
+}
+
+/** The 9.10 of 9.10 教师节贺卡. In English it would be an outline's number. */
+export const numericDateOf = (line: string): ReturnType<typeof dateLabel> =>
+  /^\d{1,2}\.\d{1,2} +\p{Script=Han}/u.test(line) ? dateLabel(line, new Set(), true) : null
+
+/** Whether a line has a month and some work. */
+export function isDatedLine(text: string): boolean {
+  if (numericDateOf(text)) return true
+  const line = text.slice(markerOf(text).length)
+  const [date] = looseMonths(line)
+  if (date === undefined) return startsWithOccasion(line)
+  if (isPeriodLine(line) || labelledTime(line) !== null) return false
+  const [before, after] = [line.slice(0, date.start), line.slice(date.end)]
+  if (PAST_OR_OFF.test(before) || hasNoTasks(after.replace(/^[\s\p{P}]+/u, ''))) return false
+  return /\p{L}{2}/u.test((before + after).replace(AROUND_DATE, ''))
+}
+
+export function startsWithTime(text: string): boolean {
+  const line = text.slice(markerOf(text).length)
+  const [date] = looseMonths(line)
+  return date !== undefined && /^(?:in |during |on )?$/iu.test(line.slice(0, date.start))
+}
+
+/** Whether a line is a name and its sum. Outside a budget, it must be short and have a sum that nothing speaks against. */
+export function isPricedLine(text: string, isInBudget = false): boolean {
+  const sums = rowSums({ id: '' as BlockId, kind: 'paragraph', text, row: 'cost' })
+  if (isInBudget) return sums.length > 0 && sentencesIn(text).length === 1
+  return (
+    isWithin(text, MAX_PRICED_LINE) &&
+    sums.some(({ shape }) => shape === 'plain' || shape === 'rate' || shape === 'unclear')
+  )
+}

@@ -1,0 +1,161 @@
+/** Decides by its place what each arriving line is: a goal among aims, a task if it has a time, a cost or an income in a budget. */
+import type { LineRow } from '#shared/plan/blocks/row.ts'
+import { isFieldLine } from '#shared/plan/fields/fields.ts'
+import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
+import { type NewBlock, undatedItem } from '../items/monthRun.ts'
+import { monthPhrases } from '../phrases/dates.ts'
+import { TABLE, UNFINISHED } from '../text/lines.ts'
+import {
+  isAim,
+  isDatedLine,
+  isListLine,
+  isPricedLine,
+  labelOf,
+  markerOf,
+  numericDateOf,
+  startsWithTime,
+  type ListOf,
+} from './listLines.ts'
+
+/** `isFixed` is for a line that the classifier knows to be no row, such as a signature or a part of last year's review. */
+export type DecideRows = (blocks: readonly NewBlock[], isFixed: (block: NewBlock) => boolean) => NewBlock[]
+
+const startsLine = ({ lead }: NewBlock): boolean => lead?.includes('\n') !== false
+const hasBlankAbove = ({ lead }: NewBlock): boolean => /\n[^\S\n]*\n/u.test(lead ?? '')
+
+/** we have allowed £140: words after a semicolon that only price the task before them. */
+const isPrice = (text: string): boolean => /^\s*\p{Ll}/u.test(text) && isPricedLine(text)
+
+/** The classifier cuts a month's line at each full stop. Only a semicolon, a number or a new date parts it. */
+function joinSentences(blocks: readonly NewBlock[]): NewBlock[] {
+  const continues = (block: NewBlock, last: NewBlock): boolean =>
+    block.lead === '' &&
+    last.kind === 'monthlyItem' &&
+    block.kind !== 'heading' &&
+    !block.number &&
+    !block.monthHeading &&
+    (/[。.!?！？]$/u.test(last.text) || isPrice(block.text)) &&
+    monthPhrases(block.text.trimStart())[0]?.start !== 0
+  return splitRuns(blocks, continues).map(([first, ...rest]) =>
+    rest.length === 0 ? first : { ...first, text: [first, ...rest].map(({ text }) => text).join('') },
+  )
+}
+
+const isPlain = (block?: NewBlock): boolean =>
+  block !== undefined && !block.monthHeading && !block.number && startsLine(block)
+const runsIntoTask = (block?: NewBlock): boolean =>
+  /^[^\n：:\t|｜]+$/u.test(block?.monthHeading ?? '') && !block?.number
+const indentOf = ({ lead }: NewBlock): number => /[^\n]*$/u.exec(lead ?? '')?.[0].length ?? 0
+
+/**
+ * The classifier keeps a month open until something ends it. A line without a number or a bullet is not that month's
+ * if the month ran into its own task (12月贴账目), if it is indented below a listed task, or if it follows the last
+ * month after a blank line.
+ */
+function releaseFollowers(blocks: readonly NewBlock[]): NewBlock[] {
+  const lastMonth = blocks.findLastIndex(({ monthHeading }) => monthHeading)
+  const isSpaced = blocks.some(
+    (one, at) => at < lastMonth && one.months?.length && !one.monthHeading && hasBlankAbove(one),
+  )
+  const inline = [...blocks.keys()].filter((at) => runsIntoTask(blocks[at]))
+  const followed = inline.filter((at) => blocks[at + 1]?.months?.length && isPlain(blocks[at + 1]))
+  // Some authors put only a month's first task on its line.
+  const isHabit = followed.length > 2 && 2 * followed.length > inline.length
+  let isEnded = false
+  return blocks.map((block, at): NewBlock => {
+    const { kind, monthHeading, lead, text, months } = block
+    if (kind !== 'monthlyItem' || months?.length === 0) return block
+    const above = blocks[at - 1]
+    if (monthHeading) isEnded = runsIntoTask(block) && !isHabit
+    else if (at > lastMonth && isPlain(block) && hasBlankAbove(block) && !isSpaced) isEnded = true
+    const isDetail = Boolean(above?.number) && above?.kind === kind && indentOf(block) > indentOf(above)
+    return isPlain(block) && (isEnded || isDetail) ? { kind: 'paragraph', lead, text } : block
+  })
+}
+
+const decided = (block: NewBlock, row: LineRow): NewBlock => ({ ...block, row })
+
+/** A line's number and its words, whether or not the classifier has parted them. */
+function partsOf({ number, text }: NewBlock): { number: string; text: string } {
+  const own = number ? '' : markerOf(text)
+  return { number: number || own, text: text.slice(own.length) }
+}
+
+const asGoal = (block: NewBlock): NewBlock => ({
+  kind: 'goal',
+  lead: block.lead,
+  ...partsOf(block),
+  row: 'goal',
+})
+
+function asTask(block: NewBlock): NewBlock {
+  const { number, text } = partsOf(block)
+  const task = decided(undatedItem(block.lead ?? '\n', number, text), 'task')
+  // The reader takes 9.10 for a date only where it is stored as one.
+  const date = number === '' ? numericDateOf(text) : null
+  return date
+    ? {
+        ...task,
+        months: date.months,
+        monthHeading: text.slice(0, date.length),
+        text: text.slice(date.length),
+      }
+    : task
+}
+
+/** So many dated lines make a schedule, in which the date may stand anywhere in a line. */
+const MIN_DATED_LINES = 3
+
+export const decideRows: DecideRows = (classified, isFixed) => {
+  const blocks = releaseFollowers(joinSentences(classified))
+  const isFree = (block: NewBlock, at: number): boolean =>
+    (block.kind === 'paragraph' || block.kind === 'goal') &&
+    !isFixed(block) &&
+    (startsLine(block) || (blocks[at - 1]?.level ?? 0) > 1) &&
+    blocks[at + 1]?.lead !== '' &&
+    isListLine(block.text) &&
+    !isFieldLine(block.text)
+  const dated = blocks.map((block, at) => isFree(block, at) && isDatedLine(block.text))
+  const count = blocks.filter(({ monthHeading }, at) => monthHeading || dated[at]).length
+  let [list, section] = ['other', 'other'] as [ListOf, ListOf]
+  let [hasLines, hasTasks] = [false, false]
+  return blocks.map((block, at): NewBlock => {
+    const { kind, text, level } = block
+    const isHeading = kind === 'heading'
+    if (isHeading && level !== 0 && !block.number && list === 'costs' && isPricedLine(text))
+      return { kind: 'paragraph', lead: block.lead, text, row: 'cost' }
+    const label = isHeading || kind === 'paragraph' ? labelOf(block) : undefined
+    if (isHeading && (level ?? 0) <= 1) section = label ?? 'other'
+    if (isHeading || label) {
+      list = section === 'past' ? section : (label ?? (section === 'aims' ? 'other' : section))
+      hasLines = false
+      return block
+    }
+    // A blank line ends a list of aims, unless its numbers go on.
+    if (hasLines && list === 'aims' && hasBlankAbove(block) && !partsOf(block).number) list = 'other'
+    hasLines = true
+    if (kind === 'monthlyItem') {
+      if (list === 'aims') list = 'other'
+      hasTasks = true
+      return decided(block, 'task')
+    }
+    const isTask =
+      dated[at] && list === 'other' && !isAim(text) && (count >= MIN_DATED_LINES || startsWithTime(text))
+    if (isTask && (kind === 'paragraph' || isPricedLine(text, true))) {
+      hasTasks = true
+      return asTask(block)
+    }
+    const isCost = list === 'costs' || (list === 'other' && hasTasks && !isAim(text))
+    // The classifier takes any line with a figure for a goal.
+    if (kind === 'goal' && isCost && isPricedLine(text))
+      return { kind: 'paragraph', lead: block.lead, text: (block.number ?? '') + text, row: 'cost' }
+    if (kind === 'goal') return asGoal(block)
+    hasTasks ||= text === TABLE
+    if (!isFree(block, at) || !startsLine(block) || list === 'past' || list === 'prose') return block
+    if (list === 'aims' ? !text.endsWith(UNFINISHED) || markerOf(text) !== '' : isAim(text))
+      return asGoal(block)
+    if (list === 'income' || list === 'costs')
+      return isPricedLine(text, true) ? decided(block, list === 'costs' ? 'cost' : list) : block
+    return hasTasks && isPricedLine(text) ? decided(block, 'cost') : block
+  })
+}

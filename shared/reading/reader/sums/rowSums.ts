@@ -1,0 +1,156 @@
+/** The sums of a line that is known to be a row. Each is that row's cost, unless its own clause says otherwise. */
+import { rowOf } from '#shared/plan/blocks/row.ts'
+import { fieldsIn } from '#shared/plan/fields/fields.ts'
+import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { sum } from '#shared/plan/lib/sum.ts'
+import { type Amount, ceilingOf } from '#shared/plan/plan.ts'
+import { markerLength } from '../items/proseTask.ts'
+import { looseMonths } from '../phrases/looseMonths.ts'
+import { COMES_IN, isCost } from '../phrases/spending.ts'
+import type { Span } from '../text/clauses.ts'
+import { withFlags, pattern, words } from '../text/patterns.ts'
+import type { LiveBlock } from '../text/struck.ts'
+import { BUDGET_WORD } from '../values/budgetWords.ts'
+import { currencyKey } from '../values/currencies.ts'
+import { plainForm } from '../values/numbers.ts'
+import { add } from './add.ts'
+import { bareFiguresIn } from './figures.ts'
+import type { Shape } from './found.ts'
+import { type LineSum, sumsOf, valuesOf } from './lineSums.ts'
+import { withRates, type WorkedPrice } from './rates.ts'
+
+/** Money that comes in. */
+export const INCOME = withFlags(
+  'i',
+  words`收入 来源 回拨 拨[缴入] 返还 赞助 捐款 利息 (?:上级|财政|行政|政府).{0,4}(?:补[助贴]|拨)`,
+  pattern`\b${words`income revenues? receipts proceeds takings profits? sponsorships? grant precept make raises? (?:brings?|coming)\sin`}\b|^in:`,
+)
+/** A limit, or money that is only there: it is never spent as such. */
+export const LIMIT = withFlags(
+  'i',
+  words`限额 上限 额度 审批 单笔 可用 总盘 结[余转] 余额 [剩还]余`,
+  pattern`\b${words`limit cap ceiling threshold approval reserves? balance bank (?:brought|carried)\sforward`}\b`,
+)
+/** A figure that has been replaced, or is another year's. */
+const FORMER = withFlags(
+  'i',
+  /[去上往前]一?[年次届](?!级)|原[来价]/u,
+  /\b(?:last (?:year|yr|time|season|term)|(?:up|down) from|was|quoted|raised|made|lost)\b/u,
+)
+/** The money may go either way: 报名费50, tickets $8. A purchase pays and an entry is a fee, so those are no such sign. */
+const EITHER_WAY = withFlags(
+  'i',
+  pattern`${COMES_IN}(?<!pay|entry)`,
+  /[返卖]了?$|出钱|\b(?:subs|gets|forecast|expected|pledges?|yield)\b/u,
+)
+
+const CLAUSE_END = /[，;。()]|,(?!\d)|\.(?:\s|\.|$)| [-–—] |——|(?<=\p{Script=Han}) (?=\p{Script=Han})/u
+/** The words that a sum is judged by reach this far. */
+const REACH = 30
+
+/** The words of a sum's clause, up to the sums beside it. */
+function clauseOf(text: string, own: Span, previous?: Span, next?: Span): string {
+  const lead = text.slice(Math.max(previous?.end ?? markerLength(text), own.start - REACH), own.start)
+  const rest = text.slice(own.end, Math.min(next?.start ?? Infinity, own.end + REACH))
+  // Words between two sums lead to the second.
+  const [after = '', more] = rest.split(CLAUSE_END)
+  const isLeadOfNext = next !== undefined && more === undefined
+  return `${lead.split(CLAUSE_END).at(-1)} ${isLeadOfNext || /^ \p{Script=Han}/u.test(after) ? '' : after}`.trim()
+}
+
+function pricesIn(block: LiveBlock): WorkedPrice[] {
+  const { text } = block
+  const written = valuesOf(text)
+  const labelled = fieldsIn(text).map(({ start, to }) => ({ start, end: to }))
+  const number = { start: 0, end: markerLength(text) }
+  const { prices, counts } = bareFiguresIn(text, [...written, ...labelled, number])
+  // A goal's bare figure is its target.
+  const all = [...written, ...(block.kind === 'goal' ? [] : prices)].toSorted((a, b) => a.start - b.start)
+  return withRates(text, all, counts)
+}
+
+/** What a sum's own clause makes of it. `shape` is what its title does. */
+function shapeOf(shape: Shape, price: WorkedPrice, clause: string, isBudgetLine: boolean): Shape {
+  if (FORMER.test(clause)) return 'past'
+  // A figure that names no currency is only offered as income.
+  if (INCOME.test(clause)) return isBudgetLine || price.amount.unit !== '' ? 'income' : 'unclear'
+  if (shape === 'partial' && !price.isWorked) return shape
+  if (isBudgetLine && ['total', 'subtotal', 'part', 'overall'].includes(shape)) return shape
+  // "Agreed budget £7,500" may be all of it.
+  if (isBudgetLine && /\bbudget(?: of)?$/iu.test(clause)) return 'unclear'
+  if (price.isDoubtful || price.role === 'difference' || LIMIT.test(clause) || EITHER_WAY.test(clause))
+    return 'unclear'
+  return price.role === 'rate' ? 'rate' : 'plain'
+}
+
+const valueOf = ({ sum: { amount } }: LineSum): number => ceilingOf(amount)
+const isVague = ({ sum: { amount, quote } }: LineSum): boolean =>
+  amount.comparator === 'range' || /多/u.test(quote)
+
+/** The prices that explain another, or that it replaces: those of a total, of 其中, and an estimate before a figure. */
+function partsAmong(sums: readonly LineSum[]): LineSum[] {
+  const prices = sums.filter(({ shape }) => shape === 'plain' || shape === 'rate')
+  const total = prices.findLast(
+    (one) =>
+      one.isCalledTotal ||
+      (prices.length > 2 && sum(prices.filter((other) => other !== one).map(valueOf)) === valueOf(one)),
+  )
+  if (total) return prices.filter((one) => one !== total)
+  return prices.filter(
+    (one, at) =>
+      one.whole !== undefined ||
+      (isVague(one) &&
+        prices
+          .slice(at + 1)
+          .some(
+            (next) =>
+              !isVague(next) && valueOf(next) >= one.sum.amount.value && valueOf(next) <= 1.5 * valueOf(one),
+          )),
+  )
+}
+
+/** A price is in doubt if the line gives the same figure another meaning, or has another date and price beside it. */
+function doubtOtherWork(sums: readonly LineSum[], text: string, isBudgetLine: boolean): void {
+  const prices = sums.filter(({ shape }) => shape === 'plain')
+  const [first, last] = [prices[0], prices.at(-1)]
+  if (isBudgetLine || sums.length < 2 || !first || !last) return
+  const isDivided = looseMonths(text.slice(first.end, last.sum.start)).length > 0
+  const others = new Set(sums.filter(({ shape }) => shape === 'income' || shape === 'unclear').map(valueOf))
+  for (const one of prices) if (isDivided || others.has(valueOf(one))) one.shape = 'unclear'
+}
+
+export const hasBudgetLabel = (text: string): boolean => fieldsIn(text).some(({ name }) => name === 'budget')
+
+/** `isWorked` is set if its words are not just its figure. */
+export type RowSum = LineSum & { isWorked: boolean }
+
+export const rowSums = memoizeWeak((block: LiveBlock): RowSum[] => {
+  const row = rowOf(block)
+  const prices = pricesIn(block)
+  const text = plainForm(block.text)
+  const found = sumsOf(block, prices)
+  const isBudgetLine = row === 'cost' || row === 'income'
+  for (const [at, one] of found.entries()) {
+    const price = prices[at]
+    if (price === undefined || (price.isLabelled && !isBudgetLine)) continue
+    const clause = clauseOf(text, price, prices[at - 1], prices[at + 1])
+    one.shape = shapeOf(one.shape, price, clause, isBudgetLine)
+    // A goal's sum is its target, unless it is called a cost or is worked out.
+    const isSpent = price.isWorked || BUDGET_WORD.test(clause) || isCost(block.text, price)
+    if (row === 'goal' && (one.shape === 'income' || (one.shape === 'plain' && !isSpent)))
+      one.shape = 'unclear'
+  }
+  doubtOtherWork(found, block.text, isBudgetLine)
+  const hasLabel = hasBudgetLabel(block.text)
+  // A labelled budget is all that the row costs.
+  const overruled = found.filter(({ isLabelled, shape }) => !isLabelled && ['plain', 'rate'].includes(shape))
+  for (const one of isBudgetLine ? [] : hasLabel ? overruled : partsAmong(found)) one.shape = 'part'
+  return found.map((one, at) => Object.assign(one, { isWorked: prices[at]?.isWorked === true }))
+})
+
+/** What these amounts come to. Null if there are none, or they are in several currencies. A bare figure is in that of the others. */
+export function totalOf(amounts: readonly Amount[]): Amount | null {
+  const units = amounts.flatMap(({ unit }) => unit || [])
+  if (amounts.length < 2) return amounts[0] ?? null
+  return new Set(units.map(currencyKey)).size > 1 ? null : add(amounts, units[0] ?? '')
+}
