@@ -3,6 +3,7 @@ import type { LineRow } from '#shared/plan/blocks/row.ts'
 import { isFieldLine } from '#shared/plan/fields/fields.ts'
 import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { type NewBlock, undatedItem } from '../items/monthRun.ts'
+import { goalsIn } from '../goals/goals.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { TABLE, UNFINISHED } from '../text/lines.ts'
 import {
@@ -141,7 +142,8 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     }
     const isTask =
       dated[at] && list === 'other' && !isAim(text) && (count >= MIN_DATED_LINES || startsWithTime(text))
-    if (isTask && (kind === 'paragraph' || isPricedLine(text, true))) {
+    // A sentence with a date and a target may be a task, a goal or both, and the rules for prose say which.
+    if (isTask && (isPricedLine(text, true) || (kind === 'paragraph' && goalsIn(text).length === 0))) {
       hasTasks = true
       return asTask(block)
     }
