@@ -13,7 +13,7 @@ import { inlineText, KEEPS_IDS } from '../commands/replaceText.ts'
 import { isTitleNode } from '../commands/title.ts'
 import { labelledTextOf, shownLabelOf } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
-import { asOneUndo } from '../yjs/undo.ts'
+import { asOneUndo, inLastUndo } from '../yjs/undo.ts'
 import { isParagraph } from '../commands/listLines.ts'
 import { hasNoWords, newLinesOf, READS_LINES, type TrackedLine } from './newLines.ts'
 import { findOpeners, takeFollowers } from './openers.ts'
@@ -122,6 +122,11 @@ export type Conversion = TrackedLine & { opened?: boolean }
 
 type Replacement = { old: Node[]; nodes: Node[]; isLater: boolean }
 
+const changesOnlyRow = ({ old: [old, more], nodes: [node, other] }: Replacement): boolean =>
+  !more &&
+  !other &&
+  Boolean(old && node?.eq(old.type.create({ ...old.attrs, row: node.attrs['row'] }, old.content)))
+
 function replaceAll(editor: Editor, replacements: readonly Replacement[]): void {
   // A later revision gives lines the numbers that she typed, so their lists are not counted again.
   for (const { old, nodes, isLater } of replacements) if (isLater) replaceNodes(editor, old, nodes)
@@ -166,7 +171,8 @@ export function readNewLines(editor: Editor, unfinished: unknown): Conversion[] 
     const isLater = old.every((node) => states.get(idOf(node)) === 'read')
     return Fragment.from(old).eq(Fragment.from(nodes)) ? [] : [{ old, nodes, isLater }]
   })
-  asOneUndo(editor, () => replaceAll(editor, replacements))
+  const inUndo = replacements.every(changesOnlyRow) ? inLastUndo : asOneUndo
+  inUndo(editor, () => replaceAll(editor, replacements))
   const now = new Map(editor.state.doc.children.map((node) => [idOf(node), node]))
   return finished.flatMap((line) => {
     const { type, attrs } = line.node

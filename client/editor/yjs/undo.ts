@@ -59,3 +59,13 @@ export function asOneUndo(editor: Editor, change: () => void, reverse?: Reverse)
   if (own.reverse && step && step !== lastStep)
     textSteps.set(step, { before, after: snapshotOf(editor, doc), reverse: own.reverse })
 }
+
+/** Runs a change that she cannot see as a part of her last undo step. On its own, Ctrl+Z would seem to do nothing. */
+export function inLastUndo(editor: Editor, change: () => void): void {
+  const manager = undoManagerOf(editor.state)
+  if (isInOneUndo(editor)) return change()
+  asOneUndo(editor, () => {
+    if (manager) manager.lastChange = Date.now()
+    change()
+  })
+}

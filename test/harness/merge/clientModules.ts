@@ -16,6 +16,7 @@ export const { CarryAnswers, carrierKey } = await import('../../../client/editor
 export const { readPasted } = await import('../../../client/editor/paste/readPasted.ts')
 export const { toggleList } = await import('../../../client/editor/commands/toggleList.ts')
 export const { LineReading, readLeftLines } = await import('../../../client/editor/input/lineReading.ts')
+export const { watchOwners } = await import('../../../client/editor/input/watchOwners.ts')
 export const { MoveBlock } = await import('../../../client/editor/commands/move.ts')
 export const { applyWaitingPicks, pickOwner } = await import('../../../client/editor/owners/pickOwner.ts')
 export const { readerKey, typedPlanOf } = await import('../../../client/editor/readings/typedPlan.ts')

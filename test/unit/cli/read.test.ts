@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { Plan } from '#shared/plan/plan.ts'
+import { decideRows } from '#shared/reading/reader/lines/positions.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { withSourceOffsets } from '#shared/reading/reader/sourceOffsets.ts'
@@ -43,7 +44,7 @@ test('[R1] --json prints the same plan as the reader; --out writes one file per 
   const folder = folderWith({ '一.txt': SCHOOL_YEAR, '二.md': '二〇二六年工作计划\n一月份：\n1、走访' })
   const { status, stdout } = run(folder, '一.txt', '--json')
   expect(status).toBe(0)
-  const { front, blocks } = readSource(SCHOOL_YEAR, testId)
+  const { front, blocks } = readSource(SCHOOL_YEAR, testId, new Map(), decideRows)
   expect(withoutIds(Plan.parse(JSON.parse(stdout)))).toEqual(
     withoutIds(withSourceOffsets(readPlan(front, blocks), front, blocks)),
   )
@@ -81,4 +82,14 @@ test('unreadable files give one error each and exit code 1; the rest are still r
   ].entries())
     expect(lines[index]).toMatch(message)
   expect(run(folder).status).toBe(2)
+})
+
+test('[R17] --people makes the members whom a line names its owners', () => {
+  const folder = folderWith({ 'plan.txt': '2027年工作计划\n3月\n插花 李敏 2000\n慰问王芳' })
+  const ownersIn = (...args: string[]) =>
+    Plan.parse(JSON.parse(run(folder, 'plan.txt', '--json', ...args).stdout)).monthly.map(
+      ({ owners }) => owners,
+    )
+  expect(ownersIn('--people', '王芳，李敏')).toEqual([['李敏'], []])
+  expect(ownersIn()).toEqual([[], []])
 })

@@ -144,7 +144,7 @@ test.each([
 })
 
 test('number signs after a supplied dash start a heading', () => {
-  expect(shown(typed('- Better coffee¶## Money¶'))).toMatch(/^paragraph - Better coffee¶heading\d Money¶/u)
+  expect(shown(typed('- Better coffee¶## Money¶'))).toMatch(/^goal -Better coffee¶heading\d Money¶/u)
 })
 
 test('Enter supplies the next number or dash, until a heading, a month or a total', () => {
@@ -155,7 +155,7 @@ test('Enter supplies the next number or dash, until a heading, a month or a tota
       ),
     ),
   ).toBe(
-    'heading1 一、目标¶goal 1、发展会员20人¶paragraph 2、办好食堂¶goal 3、走访职工50人¶heading1 二、每月安排¶3月¶monthlyItem3 -植树¶monthlyItem3 -棋赛。自带棋具。¶4月¶monthlyItem4 春游¶heading1 三、经费¶paragraph 1、奖品：300元¶paragraph 2、车费：200元¶paragraph 合计：500元¶paragraph',
+    'heading1 一、目标¶goal 1、发展会员20人¶goal 2、办好食堂¶goal 3、走访职工50人¶heading1 二、每月安排¶3月¶monthlyItem3 -植树¶monthlyItem3 -棋赛。自带棋具。¶4月¶monthlyItem4 春游¶heading1 三、经费¶paragraph 1、奖品：300元¶paragraph 2、车费：200元¶paragraph 合计：500元¶paragraph',
   )
 })
 

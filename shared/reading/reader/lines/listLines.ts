@@ -27,6 +27,8 @@ const isWithin = (text: string, characters: number): boolean =>
 const MAX_LABEL = 14
 const MAX_LIST_LINE = 60
 const MAX_PRICED_LINE = 30
+/** A longer range is the plan's period. */
+const MAX_TASK_MONTHS = 10
 
 /** 1.2, (a), A. and [ ] mark a list's line too. */
 const OTHER_MARKER = /^(?:\d{1,2}\.\d{1,2} +(?=\p{Lu})|\([a-z]\) +|[A-H]\. +|\[ ?\] +)/u
@@ -95,7 +97,7 @@ export function isDatedLine(text: string): boolean {
   const line = text.slice(markerOf(text).length)
   const [date] = looseMonths(line)
   if (date === undefined) return startsWithOccasion(line)
-  if (isPeriodLine(line) || labelledTime(line) !== null) return false
+  if (date.months.length > MAX_TASK_MONTHS || isPeriodLine(line) || labelledTime(line) !== null) return false
   const [before, after] = [line.slice(0, date.start), line.slice(date.end)]
   if (PAST_OR_OFF.test(before) || hasNoTasks(after.replace(/^[\s\p{P}]+/u, ''))) return false
   return /\p{L}{2}/u.test((before + after).replace(AROUND_DATE, ''))

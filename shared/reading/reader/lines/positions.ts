@@ -35,6 +35,7 @@ function joinSentences(blocks: readonly NewBlock[]): NewBlock[] {
     block.kind !== 'heading' &&
     !block.number &&
     !block.monthHeading &&
+    markerOf(block.text) === '' &&
     (/[。.!?！？]$/u.test(last.text) || isPrice(block.text)) &&
     monthPhrases(block.text.trimStart())[0]?.start !== 0
   return splitRuns(blocks, continues).map(([first, ...rest]) =>
@@ -70,7 +71,12 @@ function releaseFollowers(blocks: readonly NewBlock[]): NewBlock[] {
     if (monthHeading) isEnded = runsIntoTask(block) && !isHabit
     else if (at > lastMonth && isPlain(block) && hasBlankAbove(block) && !isSpaced) isEnded = true
     const isDetail = Boolean(above?.number) && above?.kind === kind && indentOf(block) > indentOf(above)
-    return isPlain(block) && (isEnded || isDetail) ? { kind: 'paragraph', lead, text } : block
+    // A month's paragraph goes on in the next one.
+    const isNextSentence =
+      text.endsWith('。') && above?.text.endsWith('。') && !hasBlankAbove(block) && !isPricedLine(text)
+    return isPlain(block) && ((isEnded && !isNextSentence) || isDetail)
+      ? { kind: 'paragraph', lead, text }
+      : block
   })
 }
 
@@ -104,8 +110,21 @@ function asTask(block: NewBlock): NewBlock {
     : task
 }
 
-/** So many dated lines make a schedule, in which the date may stand anywhere in a line. */
 const MIN_DATED_LINES = 3
+
+/** Whether each line is in a schedule, where its date may stand anywhere. The plan has several dated lines, and its section another. */
+function scheduleLines(blocks: readonly NewBlock[], dated: readonly boolean[]): boolean[] {
+  const lines = blocks.map(({ level, monthHeading }, at) => ({
+    level,
+    hasDate: Boolean(monthHeading) || dated[at],
+  }))
+  const count = (some: typeof lines): number => some.filter(({ hasDate }) => hasDate).length
+  const hasSchedule = count(lines) >= MIN_DATED_LINES
+  return splitRuns(lines, ({ level = 2 }) => level > 1).flatMap((section) => {
+    const isSchedule = hasSchedule && count(section) > 1
+    return section.map(() => isSchedule)
+  })
+}
 
 export const decideRows: DecideRows = (classified, isFixed) => {
   const blocks = releaseFollowers(joinSentences(classified))
@@ -117,7 +136,7 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     isListLine(block.text) &&
     !isFieldLine(block.text)
   const dated = blocks.map((block, at) => isFree(block, at) && isDatedLine(block.text))
-  const count = blocks.filter(({ monthHeading }, at) => monthHeading || dated[at]).length
+  const isInSchedule = scheduleLines(blocks, dated)
   let [list, section] = ['other', 'other'] as [ListOf, ListOf]
   let [hasLines, hasTasks] = [false, false]
   return blocks.map((block, at): NewBlock => {
@@ -140,8 +159,7 @@ export const decideRows: DecideRows = (classified, isFixed) => {
       hasTasks = true
       return decided(block, 'task')
     }
-    const isTask =
-      dated[at] && list === 'other' && !isAim(text) && (count >= MIN_DATED_LINES || startsWithTime(text))
+    const isTask = dated[at] && list === 'other' && !isAim(text) && (isInSchedule[at] || startsWithTime(text))
     // A sentence with a date and a target may be a task, a goal or both, and the rules for prose say which.
     if (isTask && (isPricedLine(text, true) || (kind === 'paragraph' && goalsIn(text).length === 0))) {
       hasTasks = true

@@ -1,0 +1,181 @@
+/** What position makes of an imported line, and the money and the members that its row gets. */
+import { describe, expect, test } from 'vitest'
+import { ceilingOf } from '#shared/plan/plan.ts'
+import { totalBudget } from '#shared/reading/budget/total.ts'
+import { documentOf } from '#shared/reading/inputs/textToBlocks.ts'
+import { namedMembers } from '#shared/reading/table/namedMembers.ts'
+import { importPlan } from '#shared/writing/import/importPlan.ts'
+import { withOwners } from '#shared/writing/import/withOwners.ts'
+import { readText } from '#shared/writing/write.ts'
+import type { ReadText } from '#shared/writing/change/workingCopy.ts'
+import { testId } from '../../harness/ids.ts'
+import { entryWith, linesIn, textOf, written } from '../../harness/operations.ts'
+
+const PEOPLE = ['王芳', '李文明', '陈晓燕', '左大为', 'Priya Nair', 'Dev Patel', 'Will Stone', 'April Moss']
+
+const sourceOf = (body: string) =>
+  `${/\p{Script=Han}/u.test(body) ? '2027年工会工作计划' : 'Work plan 2027'}\n${body.replaceAll('¶', '\n')}`
+const imported = (body: string) =>
+  readText(withOwners(importPlan(documentOf(sourceOf(body)), testId), PEOPLE))
+
+const valuesOf = (sums: readonly { amount: Parameters<typeof ceilingOf>[0] }[] = []) =>
+  sums.map(({ amount }) => ceilingOf(amount))
+
+function moneyOf({ plan }: ReadText) {
+  const { costs } = totalBudget(plan)
+  return {
+    rows: [...plan.goals, ...plan.monthly].map((one) => costs.get(one)?.value ?? null),
+    costs: valuesOf(plan.costs),
+    income: valuesOf(plan.income),
+    dashed: valuesOf(plan.budget?.leftOut.filter(({ isDecided }) => !isDecided)),
+  }
+}
+const NONE = { costs: [], income: [], dashed: [] }
+
+describe('[R21] position', () => {
+  test.each([
+    ['一、工作目标¶1、续签集体合同¶2、发展会员20人', ['续签集体合同', '发展会员20人']],
+    ['Aims¶- Make the hall warmer¶- Find a secretary', ['Make the hall warmer', 'Find a secretary']],
+    ['what we want:¶tidier borders¶a new shed¶¶see you all soon', ['tidier borders', 'a new shed']],
+  ])('makes a goal of each aim in %s', (body, goals) => {
+    expect(imported(body).plan.goals.map(({ quote }) => quote)).toEqual(goals)
+  })
+
+  test.each([
+    ['May: Plant sale. Priya and Dev. Bring pots.', [[5]]],
+    ['4月：春游。自带午餐。', [[4]]],
+    ['4月：春游；棋赛', [[4], [4]]],
+    ['feb - quiz¶litter pick in april¶carols, dec', [[2], [4], [12]]],
+    ['Events¶- Picnic (June)¶- Walk (July)¶- Dinner (November)', [[6], [7], [11]]],
+    ['第一季度¶续签合同（二月）¶走访会员', [[2], [1, 2, 3]]],
+    ['3月份植树¶4月份春游¶先写到这里', [[3], [4]]],
+    ['3月¶- 植树¶  工具向后勤借¶- 棋赛', [[3], [3]]],
+  ])('finds the tasks of %s', (body, months) => {
+    expect(imported(body).plan.monthly.map((one) => one.months)).toEqual(months)
+  })
+
+  test('keeps a short line with a sum among the costs, although headings have no numbers', () => {
+    const text = imported('¶活动安排¶3月：植树¶¶经费预算¶树苗 900¶¶体检补贴一万五千元¶报刊 600')
+    expect(moneyOf(text).costs).toEqual([900, 15000, 600])
+  })
+
+  test('leaves the rows and sums of a text that was stored without it', () => {
+    const text = textOf(sourceOf('一、工作目标¶1、续签集体合同¶二、每月安排¶7月¶送清凉 2600'))
+    expect(moneyOf(text)).toEqual({ ...NONE, rows: [null] })
+  })
+})
+
+describe('[R22] the money of a task', () => {
+  test.each([
+    ['秋游（1.2万）', 12000],
+    ['送清凉 2600', 2600],
+    ['买水果600块', 600],
+    ['租车一千二', 1200],
+    ['体检，每人400元，共52人', 20800],
+    ['慰问8户，每户500', 4000],
+    ['订队服 46件，单价75', 3450],
+    ['讲座6场，1200/场', 7200],
+    ['征文，一等奖500元，二等奖300元，奖品共2000元', 2000],
+    ['参观，大巴2400，门票1840', 4240],
+    ['Barbecue, 150 quid', 150],
+    ['Summer fete. Marquee hire £450', 450],
+    ['Song books, 35 copies at £7', 245],
+    ['Regatta, entry 85 and minibus 190', 275],
+    ['在301会议室开会', null],
+    ['宣传12351热线', null],
+    ['Train 30 stewards', null],
+  ])('%s costs %s', (line, cost) => {
+    const month = /\p{Script=Han}/u.test(line) ? '6月' : 'June'
+    expect(moneyOf(imported(`${month}¶${line}`))).toEqual({ ...NONE, rows: [cost] })
+  })
+
+  test.each([
+    ['6月¶走访，争取上级补助4000', { rows: [null], dashed: [4000] }],
+    ['6月¶助学，去年8000，今年1万', { rows: [10000], dashed: [8000] }],
+    ['June¶Fair. About £600, hoping to make £900', { rows: [600], income: [900] }],
+    ['June¶Meet in Room 104', { rows: [null], dashed: [104] }],
+    ['7-9月¶送清凉 每月4000', { rows: [12000] }],
+    ['6月¶球赛 每人60', { rows: [null], dashed: [60] }],
+  ])('%s counts only what it surely spends', (body, money) => {
+    expect(moneyOf(imported(body))).toEqual({ ...NONE, ...money })
+  })
+
+  test('a goal has the sum that is worked out in its line, and a target is no cost', () => {
+    const text = imported('一、工作目标¶1、全员体检，每人400元，共52人¶2、筹集帮扶资金5万元')
+    expect(moneyOf(text)).toEqual({ ...NONE, rows: [20800, null] })
+  })
+
+  test('a dashed figure becomes the row’s cost or an income by one answer', () => {
+    const text = imported('6月¶走访 300，争取上级补助4000')
+    const [sum] = text.plan.budget?.leftOut ?? []
+    const as = (answer: 'cost' | 'income' | 'leftOut') =>
+      moneyOf(written(text, { type: 'sum', sum: sum!, as: answer }))
+    expect(as('cost')).toEqual({ ...NONE, rows: [4300] })
+    expect(as('income')).toEqual({ ...NONE, rows: [300], income: [4000] })
+    expect(as('leftOut')).toEqual({ ...NONE, rows: [300] })
+  })
+
+  test.each([
+    ['送清凉 2600', '3000元', '送清凉 3000元'],
+    ['慰问8户，每户500', '3000元', '慰问8户，每户500（经费：3000元）'],
+    ['参观，大巴2400，门票1840', '3000元', '参观，大巴2400，门票1840（经费：3000元）'],
+  ])('a new budget for %s replaces its figure, or else keeps its working', (line, budget, result) => {
+    const text = imported(`6月¶${line}`)
+    const after = written(text, { type: 'set', entry: entryWith(text, line), changes: { budget } })
+    expect([linesIn(after).at(-1), moneyOf(after)]).toEqual([result, { ...NONE, rows: [3000] }])
+  })
+})
+
+describe('[R22] the lines of a budget', () => {
+  test('an income or a limit is never a cost', () => {
+    const text = imported(
+      '一、经费预算¶经费回拨：6000元¶单笔限额：2000元¶5000元以上由委员会审批¶办公用品 1500',
+    )
+    expect(moneyOf(text)).toEqual({ rows: [], costs: [1500], income: [6000], dashed: [2000, 5000] })
+  })
+
+  test('the parts of a total are its costs', () => {
+    expect(
+      moneyOf(imported('一、经费预算¶经费共6万，其中体检20800，教工之家1.2万，慰问27200')).costs,
+    ).toEqual([20800, 12000, 27200])
+  })
+
+  test('a heading says which are income, and a monthly cost is paid all year', () => {
+    const text = imported('¶Income¶Subs £4,200¶Raffle £300¶¶Costs¶Phone £15 a month¶Reserves £900')
+    expect(moneyOf(text)).toEqual({ rows: [], costs: [180], income: [4200, 300], dashed: [900] })
+  })
+})
+
+describe('[R17] a member whom a line names', () => {
+  test.each([
+    ['插花 王芳 2000', ['王芳']],
+    ['春游（王芳、陈晓燕，1.2万）', ['王芳', '陈晓燕']],
+    ['换灯，老左找人', ['左大为']],
+    ['由陈晓燕同志负责', ['陈晓燕']],
+    ['买书，晓燕', ['陈晓燕']],
+    ['慰问王芳', []],
+    ['王芳退休欢送会', []],
+    ['精神文明 评比', []],
+    ['Fair - Priya and Dev', ['Priya Nair', 'Dev Patel']],
+    ['Dev to organise', ['Dev Patel']],
+    ['Paint the hut (Mr Patel)', ['Dev Patel']],
+    ['Leaving card for Dev', []],
+    ['We will paint the hut', []],
+  ])('owns %s: %j', (line, owners) => {
+    const month = /\p{Script=Han}/u.test(line) ? '6月' : 'June'
+    expect(imported(`${month}¶${line}`).plan.monthly.map((one) => one.owners)).toEqual([owners])
+  })
+
+  test('is nobody if a short name fits two members, or is the line’s month', () => {
+    expect(namedMembers('买书，小王', { people: ['王芳', '王强'] })).toEqual([])
+    expect(namedMembers('April - fair', { people: PEOPLE })).toEqual([])
+  })
+
+  test('can be replaced by another owner, or by none', () => {
+    const text = imported('6月¶换灯，老左')
+    const ownersAfter = (owners: string) =>
+      written(text, { type: 'set', entry: entryWith(text, '换灯'), changes: { owners } }).plan.monthly[0]
+        ?.owners
+    expect([ownersAfter('王芳'), ownersAfter('')]).toEqual([['王芳'], []])
+  })
+})
