@@ -14,7 +14,6 @@ export function watchOwners(editor: Editor, roster: () => Roster): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   const cursorLine = (): unknown => editor.isFocused && editor.state.selection.$head.parent.attrs['id']
   const store = (): void => {
-    if (editor.isDestroyed) return
     // 王芳 may yet become 王芳退休欢送会.
     const left = new Set([...edited].filter((id) => id !== cursorLine()))
     for (const id of left) edited.delete(id)

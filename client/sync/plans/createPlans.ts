@@ -18,7 +18,7 @@ async function memberNames({ user }: CopyOwner): Promise<string[]> {
     call(memberApi.list).catch(() => null),
     null,
   )
-  const rows = listed ?? (await readMembers(user.id).catch(() => undefined))?.rows ?? [user]
+  const rows = listed ?? (await readMembers(user.id).catch(() => undefined))?.rows ?? []
   return rows.map(({ name }) => name)
 }
 

@@ -10,8 +10,8 @@ import type { FrozenPlan } from './frozen.ts'
 
 export type RedlineVersion = Pick<FrozenPlan, 'document' | 'typed' | 'plan'>
 
-/** `row` places a line of a table. */
-type Line = Block & { row?: string }
+/** `place` says where in its table a line is. */
+type Line = Block & { place?: string }
 
 const PERIOD = /^.{0,12}(?:月份?|季度|[学學]期|[周週])$/u
 
@@ -57,7 +57,7 @@ function printedLines(version: RedlineVersion, other: RedlineVersion): Line[] {
       return cells.flatMap((cell) => {
         const place = placeOf(table, row, cell)
         const lines = flatten(cell.blocks, lasting(cell.id) ?? `${rowId} ${cell.column}`, true)
-        return lines.map((line) => ({ ...line, row: place }))
+        return lines.map((line) => ({ ...line, place }))
       })
     })
   const flatten = (blocks: readonly RenderedBlock[], parent: string, isInCell = false): Line[] =>
@@ -99,9 +99,9 @@ function printedLines(version: RedlineVersion, other: RedlineVersion): Line[] {
 export function redline(
   adopted: RedlineVersion,
   amended: RedlineVersion,
-): (BlockDifference & Pick<Line, 'row'>)[] {
+): (BlockDifference & { row?: string })[] {
   const [before, after] = [printedLines(adopted, amended), printedLines(amended, adopted)]
-  const rows = new Map<Block, string | undefined>([...before, ...after].map((line) => [line, line.row]))
+  const rows = new Map<Block, string | undefined>([...before, ...after].map((line) => [line, line.place]))
   return difference(before, after).map((change) => {
     const row = rows.get(change.kind === 'removed' ? change.before : change.after)
     return row ? { ...change, row } : change

@@ -108,8 +108,9 @@ describe('[R22] the money of a task', () => {
   test('a dashed figure becomes the row’s cost or an income by one answer', () => {
     const text = imported('6月¶走访 300，争取上级补助4000')
     const [sum] = text.plan.budget?.leftOut ?? []
+    if (!sum) throw new Error('No figure is dashed')
     const as = (answer: 'cost' | 'income' | 'leftOut') =>
-      moneyOf(written(text, { type: 'sum', sum: sum!, as: answer }))
+      moneyOf(written(text, { type: 'sum', sum, as: answer }))
     expect(as('cost')).toEqual({ ...NONE, rows: [4300] })
     expect(as('income')).toEqual({ ...NONE, rows: [300], income: [4000] })
     expect(as('leftOut')).toEqual({ ...NONE, rows: [300] })

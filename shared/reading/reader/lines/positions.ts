@@ -27,17 +27,18 @@ const hasBlankAbove = ({ lead }: NewBlock): boolean => /\n[^\S\n]*\n/u.test(lead
 /** we have allowed £140: words after a semicolon that only price the task before them. */
 const isPrice = (text: string): boolean => /^\s*\p{Ll}/u.test(text) && isPricedLine(text)
 
+const continues = (block: NewBlock, last: NewBlock): boolean =>
+  block.lead === '' &&
+  last.kind === 'monthlyItem' &&
+  block.kind !== 'heading' &&
+  !block.number &&
+  !block.monthHeading &&
+  markerOf(block.text) === '' &&
+  (/[。.!?！？]$/u.test(last.text) || isPrice(block.text)) &&
+  monthPhrases(block.text.trimStart())[0]?.start !== 0
+
 /** The classifier cuts a month's line at each full stop. Only a semicolon, a number or a new date parts it. */
 function joinSentences(blocks: readonly NewBlock[]): NewBlock[] {
-  const continues = (block: NewBlock, last: NewBlock): boolean =>
-    block.lead === '' &&
-    last.kind === 'monthlyItem' &&
-    block.kind !== 'heading' &&
-    !block.number &&
-    !block.monthHeading &&
-    markerOf(block.text) === '' &&
-    (/[。.!?！？]$/u.test(last.text) || isPrice(block.text)) &&
-    monthPhrases(block.text.trimStart())[0]?.start !== 0
   return splitRuns(blocks, continues).map(([first, ...rest]) =>
     rest.length === 0 ? first : { ...first, text: [first, ...rest].map(({ text }) => text).join('') },
   )
