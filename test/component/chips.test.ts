@@ -1,6 +1,7 @@
 /** Each row's chips beside its line. */
 import type { Editor } from '@tiptap/core'
 import { expect, test } from 'vitest'
+import { cell, docOfNodes, headerRow, item, node, row } from '../fixtures/formattedPlan.ts'
 import { violations } from '../harness/axe.ts'
 import { boxOf } from '../pages/controls.ts'
 import { mount, type MountedPlan, PHONE } from './harness/mount.ts'
@@ -26,6 +27,7 @@ const TEXT = [
   '感谢各位老师的支持。',
 ].join('\n')
 
+const heading = (level: number, text: string) => node('heading', { level }, text)
 const chipsOf = (plan: MountedPlan, text: string) => expect.poll(() => plan.chips.of(text))
 
 test('each row and sum has its chips, a month has its subtotal, and none of them is text', async () => {
@@ -213,4 +215,32 @@ test('a label is folded unless it has the cursor, a match or a comment', async (
   await editor.selectAfter('感谢')
   await expect.poll(() => editor.find('[data-cursor]').textContent()).toContain('感谢')
   await isShown().toBe(true)
+})
+
+test('a bulleted line has its chips, and a table’s row has its kind and its open sums', async () => {
+  const plan = await mount(
+    docOfNodes([
+      heading(0, '2027年工作计划'),
+      heading(1, '经费'),
+      node('bulletList', {}, item('报刊：600元')),
+      heading(1, '活动安排'),
+      node(
+        'table',
+        {},
+        headerRow('时间', '活动名称', '经费'),
+        ...[
+          ['5月', '书展', '300元'],
+          ['6月', '义卖', '人均20元'],
+        ].map((texts) => row(...texts.map((text) => cell(text)))),
+      ),
+    ]),
+  )
+  const { answers, chips, editor } = plan
+  await chips.set('报刊', '600元', '650')
+  await editor.find('li', '报刊：650元').waitFor()
+  await expect.poll(() => chips.dashed()).toEqual(['20元/人？'])
+  await chips.chip('300元', '工作').click()
+  await answers.choose('普通文字')
+  await rowsOf(plan).not.toContain('5 书展')
+  await chips.offer.waitFor()
 })
