@@ -18,7 +18,7 @@ function markLine(doc: Node, position: number): DecorationSet {
 }
 
 /** Labels unfold in the marked line. If that moved the text under a pressed mouse, a click would select words. */
-function holdWhilePressed(view: EditorView): boolean {
+function holdWhilePressed(view: EditorView): void {
   const stop = new AbortController()
   const release = (): void => {
     stop.abort()
@@ -32,7 +32,6 @@ function holdWhilePressed(view: EditorView): boolean {
     addEventListener(type, release, { signal: stop.signal })
   const own = key.getState(view.state)
   if (own) own.isHeld = true
-  return false
 }
 
 /** Marks the cursor's paragraph, which shows its empty chips and its folded labels. */
@@ -47,8 +46,11 @@ export const cursorLine = (): Plugin<State> =>
         return stays ? own : { ...own, decorations: markLine(state.doc, line) }
       },
     },
-    props: {
-      decorations: (state) => key.getState(state)?.decorations,
-      handleDOMEvents: { mousedown: holdWhilePressed },
+    props: { decorations: (state) => key.getState(state)?.decorations },
+    // A listener of its own also hears of a drag that starts in a month's heading.
+    view: (view) => {
+      const hold = (): void => holdWhilePressed(view)
+      view.dom.addEventListener('mousedown', hold)
+      return { destroy: () => view.dom.removeEventListener('mousedown', hold) }
     },
   })
