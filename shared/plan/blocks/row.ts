@@ -11,9 +11,20 @@ export function rowField(stored: unknown): { row?: LineRow } {
   return row ? { row } : {}
 }
 
+/** A line that has grown longer is prose. Its figures are compared in pairs, so this also bounds that work. */
+const MAX_LINE = 1_000
+
 /** The attribute survives a change of the block's style, and the style that she chose comes first. */
-export function rowOf({ kind, row }: { kind: string; row?: LineRow }): LineRow | undefined {
-  if (row === undefined) return undefined
+export function rowOf({
+  kind,
+  text,
+  row,
+}: {
+  kind: string
+  text: string
+  row?: LineRow
+}): LineRow | undefined {
+  if (row === undefined || text.length > MAX_LINE) return undefined
   if (kind === 'goal') return 'goal'
   if (kind === 'monthlyItem') return 'task'
   return kind === 'paragraph' && row !== 'goal' && row !== 'task' ? row : undefined

@@ -135,6 +135,19 @@ describe('[R22] the lines of a budget', () => {
     expect(moneyOf(text)).toEqual({ rows: [], costs: [1500], income: [6000], dashed: [2000, 5000] })
   })
 
+  test.each([
+    ['一、经费预算（万元）¶慰问 30¶文体 25', { costs: [300000, 250000], rows: [] }],
+    ['12月¶联欢 900¶活动经费控制在3万元以内', { costs: [], rows: [900] }],
+  ])('%s has no figure in the wrong unit or on the wrong row', (body, money) => {
+    const { costs, rows } = moneyOf(imported(body))
+    expect({ costs, rows: rows.filter(Boolean) }).toEqual(money)
+  })
+
+  test('a label right below the last month’s tasks opens the income', () => {
+    const text = imported('May¶Fair £80¶June¶Quiz £40¶Income¶Raffle £300¶Subs £500')
+    expect(moneyOf(text)).toEqual({ ...NONE, rows: [80, 40], income: [300, 500] })
+  })
+
   test('the parts of a total are its costs', () => {
     expect(
       moneyOf(imported('一、经费预算¶经费共6万，其中体检20800，教工之家1.2万，慰问27200')).costs,

@@ -1,4 +1,5 @@
 /** What a line's own words say about its place in a list. */
+import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { isPeriodLine } from '../front/period.ts'
 import { isPastSection, isReportHeading, isTimeHeading, sectionKind } from '../front/sections.ts'
@@ -6,6 +7,7 @@ import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { NewBlock } from '../items/monthRun.ts'
 import { labelledTime } from '../items/records.ts'
+import { headerColumns, spacedColumns } from '../phrases/columnNames.ts'
 import { festivalIn } from '../phrases/festivals.ts'
 import { timesIn } from '../phrases/times.ts'
 import { looseMonths } from '../phrases/looseMonths.ts'
@@ -109,12 +111,23 @@ export function startsWithTime(text: string): boolean {
   return date !== undefined && /^(?:in |during |on )?$/iu.test(line.slice(0, date.start))
 }
 
-/** Whether a line is a name and its sum. Outside a budget, it must be short and have a sum that nothing speaks against. */
+const asBlock = (text: string): Block => ({ id: '' as BlockId, kind: 'paragraph', text, row: 'cost' })
+
+/** Whether a line is a name and its sum. Outside a budget, it must be short and have a sum that may be spent. */
 export function isPricedLine(text: string, isInBudget = false): boolean {
-  const sums = rowSums({ id: '' as BlockId, kind: 'paragraph', text, row: 'cost' })
+  if (!isWithin(text, isInBudget ? MAX_LIST_LINE : MAX_PRICED_LINE)) return false
+  const sums = rowSums(asBlock(text))
   if (isInBudget) return sums.length > 0 && sentencesIn(text).length === 1
-  return (
-    isWithin(text, MAX_PRICED_LINE) &&
-    sums.some(({ shape }) => shape === 'plain' || shape === 'rate' || shape === 'unclear')
-  )
+  return sums.some(({ shape }) => shape === 'plain' || shape === 'rate' || shape === 'unclear')
 }
+
+/** 活动经费控制在3万元以内, after the last month's tasks: a total or a limit, and no task's cost. */
+export function isAboutAllMoney(text: string): boolean {
+  const [first] = isWithin(text, MAX_LIST_LINE) ? rowSums(asBlock(text)) : []
+  return first !== undefined && ['total', 'subtotal', 'overall'].includes(first.shape)
+}
+
+/** Whether a line names the columns of those below it, or a unit for their figures that is not the currency's own. */
+export const opensColumns = ({ kind, text }: NewBlock): boolean =>
+  /(?:[单單]位[：:]|[（(])[万萬千]元/u.test(text) ||
+  (kind === 'paragraph' && (headerColumns(text) ?? spacedColumns(text)) !== null)

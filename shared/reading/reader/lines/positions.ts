@@ -4,10 +4,11 @@ import { isFieldLine } from '#shared/plan/fields/fields.ts'
 import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { type NewBlock, undatedItem } from '../items/monthRun.ts'
 import { goalsIn } from '../goals/goals.ts'
-import { monthPhrases } from '../phrases/dates.ts'
 import { TABLE, UNFINISHED } from '../text/lines.ts'
 import {
+  isAboutAllMoney,
   isAim,
+  opensColumns,
   isDatedLine,
   isListLine,
   isPricedLine,
@@ -17,69 +18,10 @@ import {
   startsWithTime,
   type ListOf,
 } from './listLines.ts'
+import { hasBlankAbove, joinSentences, releaseFollowers, startsLine } from './monthLines.ts'
 
 /** `isFixed` is for a line that the classifier knows to be no row, such as a signature or a part of last year's review. */
 export type DecideRows = (blocks: readonly NewBlock[], isFixed: (block: NewBlock) => boolean) => NewBlock[]
-
-const startsLine = ({ lead }: NewBlock): boolean => lead?.includes('\n') !== false
-const hasBlankAbove = ({ lead }: NewBlock): boolean => /\n[^\S\n]*\n/u.test(lead ?? '')
-
-/** we have allowed £140: words after a semicolon that only price the task before them. */
-const isPrice = (text: string): boolean => /^\s*\p{Ll}/u.test(text) && isPricedLine(text)
-
-const continues = (block: NewBlock, last: NewBlock): boolean =>
-  block.lead === '' &&
-  last.kind === 'monthlyItem' &&
-  block.kind !== 'heading' &&
-  !block.number &&
-  !block.monthHeading &&
-  markerOf(block.text) === '' &&
-  (/[。.!?！？]$/u.test(last.text) || isPrice(block.text)) &&
-  monthPhrases(block.text.trimStart())[0]?.start !== 0
-
-/** The classifier cuts a month's line at each full stop. Only a semicolon, a number or a new date parts it. */
-function joinSentences(blocks: readonly NewBlock[]): NewBlock[] {
-  return splitRuns(blocks, continues).map(([first, ...rest]) =>
-    rest.length === 0 ? first : { ...first, text: [first, ...rest].map(({ text }) => text).join('') },
-  )
-}
-
-const isPlain = (block?: NewBlock): boolean =>
-  block !== undefined && !block.monthHeading && !block.number && startsLine(block)
-const runsIntoTask = (block?: NewBlock): boolean =>
-  /^[^\n：:\t|｜]+$/u.test(block?.monthHeading ?? '') && !block?.number
-const indentOf = ({ lead }: NewBlock): number => /[^\n]*$/u.exec(lead ?? '')?.[0].length ?? 0
-
-/**
- * The classifier keeps a month open until something ends it. A line without a number or a bullet is not that month's
- * if the month ran into its own task (12月贴账目), if it is indented below a listed task, or if it follows the last
- * month after a blank line.
- */
-function releaseFollowers(blocks: readonly NewBlock[]): NewBlock[] {
-  const lastMonth = blocks.findLastIndex(({ monthHeading }) => monthHeading)
-  const isSpaced = blocks.some(
-    (one, at) => at < lastMonth && one.months?.length && !one.monthHeading && hasBlankAbove(one),
-  )
-  const inline = [...blocks.keys()].filter((at) => runsIntoTask(blocks[at]))
-  const followed = inline.filter((at) => blocks[at + 1]?.months?.length && isPlain(blocks[at + 1]))
-  // Some authors put only a month's first task on its line.
-  const isHabit = followed.length > 2 && 2 * followed.length > inline.length
-  let isEnded = false
-  return blocks.map((block, at): NewBlock => {
-    const { kind, monthHeading, lead, text, months } = block
-    if (kind !== 'monthlyItem' || months?.length === 0) return block
-    const above = blocks[at - 1]
-    if (monthHeading) isEnded = runsIntoTask(block) && !isHabit
-    else if (at > lastMonth && isPlain(block) && hasBlankAbove(block) && !isSpaced) isEnded = true
-    const isDetail = Boolean(above?.number) && above?.kind === kind && indentOf(block) > indentOf(above)
-    // A month's paragraph goes on in the next one.
-    const isNextSentence =
-      text.endsWith('。') && above?.text.endsWith('。') && !hasBlankAbove(block) && !isPricedLine(text)
-    return isPlain(block) && ((isEnded && !isNextSentence) || isDetail)
-      ? { kind: 'paragraph', lead, text }
-      : block
-  })
-}
 
 const decided = (block: NewBlock, row: LineRow): NewBlock => ({ ...block, row })
 
@@ -139,11 +81,13 @@ export const decideRows: DecideRows = (classified, isFixed) => {
   const dated = blocks.map((block, at) => isFree(block, at) && isDatedLine(block.text))
   const isInSchedule = scheduleLines(blocks, dated)
   let [list, section] = ['other', 'other'] as [ListOf, ListOf]
-  let [hasLines, hasTasks] = [false, false]
+  let [hasLines, hasTasks, hasColumns] = [false, false, false]
   return blocks.map((block, at): NewBlock => {
     const { kind, text, level } = block
     const isHeading = kind === 'heading'
-    if (isHeading && level !== 0 && !block.number && list === 'costs' && isPricedLine(text))
+    // A table in plain text, and figures under 单位：万元, have rules of their own.
+    hasColumns = opensColumns(block) || (hasColumns && (level ?? 2) > 1)
+    if (isHeading && !hasColumns && level !== 0 && !block.number && list === 'costs' && isPricedLine(text))
       return { kind: 'paragraph', lead: block.lead, text, row: 'cost' }
     const label = isHeading || kind === 'paragraph' ? labelOf(block) : undefined
     if (isHeading && (level ?? 0) <= 1) section = label ?? 'other'
@@ -155,10 +99,11 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     // A blank line ends a list of aims, unless its numbers go on.
     if (hasLines && list === 'aims' && hasBlankAbove(block) && !partsOf(block).number) list = 'other'
     hasLines = true
+    if (hasColumns || /[\t|｜]/u.test(text)) return block
     if (kind === 'monthlyItem') {
       if (list === 'aims') list = 'other'
       hasTasks = true
-      return decided(block, 'task')
+      return isAboutAllMoney(text) ? block : decided(block, 'task')
     }
     const isTask = dated[at] && list === 'other' && !isAim(text) && (isInSchedule[at] || startsWithTime(text))
     // A sentence with a date and a target may be a task, a goal or both, and the rules for prose say which.
@@ -170,7 +115,7 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     // The classifier takes any line with a figure for a goal.
     if (kind === 'goal' && isCost && isPricedLine(text))
       return { kind: 'paragraph', lead: block.lead, text: (block.number ?? '') + text, row: 'cost' }
-    if (kind === 'goal') return asGoal(block)
+    if (kind === 'goal') return list === 'aims' || isListLine(text) ? asGoal(block) : block
     hasTasks ||= text === TABLE
     if (!isFree(block, at) || !startsLine(block) || list === 'past' || list === 'prose') return block
     if (list === 'aims' ? !text.endsWith(UNFINISHED) || markerOf(text) !== '' : isAim(text))
