@@ -12,6 +12,7 @@ import { withoutListConversions } from '#shared/text/merge/merging/listNumbers.t
 import { at, type Node, ownText } from '#shared/text/merge/node.ts'
 import { patchText, trimCommon } from '#shared/text/merge/applying/patchText.ts'
 import { plainPatch } from '#shared/text/merge/applying/plainPatch.ts'
+import { changesMonth } from '#shared/text/merge/applying/comparison.ts'
 import type { StoredChange } from '#shared/text/merge/storedChange.ts'
 import { type Based, withBase } from '#shared/text/merge/applying/wording.ts'
 import { splitAfterPunctuation } from './align.ts'
@@ -82,7 +83,9 @@ function contentOf(current: CurrentText, change: StoredChange, passage: number):
   const [now] = to
   const isReworded =
     move.length === 0 && from.length === 1 && to.length === 1 && from[0]?.runs[0] && now?.runs[0]
-  const wording = isReworded && passage >= 0 ? wordingOf(current, passage, ownText(now), change) : null
+  // A wording cannot carry a task's new month.
+  const isInWords = isReworded && passage >= 0 && !changesMonth(now, from[0])
+  const wording = isInWords ? wordingOf(current, passage, ownText(now), change) : null
   return wording ?? { anchor: current.anchorNear(passage), patch }
 }
 

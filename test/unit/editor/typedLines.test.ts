@@ -144,7 +144,7 @@ test.each([
 })
 
 test('number signs after a supplied dash start a heading', () => {
-  expect(shown(typed('- Better coffee¶## Money¶'))).toMatch(/^goal -Better coffee¶heading\d Money¶/u)
+  expect(shown(typed('- Better coffee¶## Money¶'))).toMatch(/^paragraph - Better coffee¶heading\d Money¶/u)
 })
 
 test('Enter supplies the next number or dash, until a heading, a month or a total', () => {
@@ -164,7 +164,7 @@ test('a few words after a supplied dash are an entry, although they look like a 
     'Goals¶- Recruit 9 members¶Better coffee¶Train 3 reps¶May¶- Fair¶Quiz¶Raffle¶Tom will book the hall.¶',
   )
   expect(shown(text)).toBe(
-    'heading1 Goals¶goal -Recruit 9 members¶paragraph - Better coffee¶goal -Train 3 reps¶May¶monthlyItem5 -Fair¶monthlyItem5 -Quiz¶monthlyItem5 -Raffle¶monthlyItem5 -Tom will book the hall.¶monthlyItem5 -',
+    'heading1 Goals¶goal -Recruit 9 members¶goal -Better coffee¶goal -Train 3 reps¶May¶monthlyItem5 -Fair¶monthlyItem5 -Quiz¶monthlyItem5 -Raffle¶monthlyItem5 -Tom will book the hall.¶monthlyItem5 -',
   )
 })
 

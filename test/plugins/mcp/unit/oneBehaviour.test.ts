@@ -259,3 +259,19 @@ test.for([
     [200, 'entry'],
   ])
 })
+
+test('a new task keeps its month beside a deleted one with the same words, when the task above leaves that month', () => {
+  const text = planOf(
+    '## 一、主要措施\n三月份：\n检查食堂\n六月份：\n举办歌会（负责人：王芳）\n十月份：\n清点器材',
+  )
+  const accepted = suggestedAndAccepted(text, [
+    { type: 'add', kind: 'monthlyItem', months: [3], changes: { what: '举办歌会' } },
+    { type: 'delete', entry: entryWith(text, '举办歌会') },
+    { type: 'set', entry: entryWith(text, '检查食堂'), changes: { due: '2月' } },
+  ])
+  expect(accepted.plan.monthly.map(({ title, months }) => `${months.join()} ${title}`)).toEqual([
+    '2 检查食堂',
+    '3 举办歌会',
+    '10 清点器材',
+  ])
+})
