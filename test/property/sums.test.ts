@@ -85,10 +85,11 @@ const source = fc
 
 /** The roles of each sum that the money grammar finds, from the typed plan and its total alone. */
 function rolesIn({ plan, text }: ReadText) {
-  const { costs = [], budget } = plan
+  const { costs = [], income = [], budget } = plan
   const counted = [...totalBudget(plan).costs.keys()]
   const lists = {
     counted: costs,
+    income,
     stated: budget?.stated ? [budget.stated] : [],
     subtotal: budget?.subtotals ?? [],
     leftOut: budget?.leftOut ?? [],
@@ -121,7 +122,8 @@ test('[R14] each sum of any text is counted, the stated budget, a subtotal or le
     }),
     { numRuns: sampled(150, 20_000) },
   )
-  expect(seen).toEqual(new Set(SUM_ROLES))
+  // In prose, only a member says that a sum is income.
+  expect(seen).toEqual(new Set(SUM_ROLES.filter((role) => role !== 'income')))
 })
 
 test('[R14] a sum gets the role that a member gives it, and every other sum still has one', async () => {

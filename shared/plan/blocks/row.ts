@@ -15,16 +15,9 @@ export function rowField(stored: unknown): { row?: LineRow } {
 const MAX_LINE = 1_000
 
 /** The attribute survives a change of the block's style, and the style that she chose comes first. */
-export function rowOf({
-  kind,
-  text,
-  row,
-}: {
-  kind: string
-  text: string
-  row?: LineRow
-}): LineRow | undefined {
-  if (row === undefined || text.length > MAX_LINE) return undefined
+export function lineRowOf(block: { kind: string; text: string; row?: LineRow }): LineRow | undefined {
+  const { kind, row } = block
+  if (row === undefined || block.text.length > MAX_LINE) return undefined
   if (kind === 'goal') return 'goal'
   if (kind === 'monthlyItem') return 'task'
   return kind === 'paragraph' && row !== 'goal' && row !== 'task' ? row : undefined

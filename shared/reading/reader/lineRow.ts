@@ -1,6 +1,6 @@
 /** Makes the reading of a line agree with what the line was decided to be. */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { rowOf } from '#shared/plan/blocks/row.ts'
+import { lineRowOf } from '#shared/plan/blocks/row.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { isDoubtful } from './fields/doubts.ts'
 import type { Readings } from './fields/placed.ts'
@@ -42,7 +42,7 @@ const isFigureOfCost = ({ value }: Goal, costs: readonly RowSum[]): boolean =>
 
 /** `plainGoal` is the line as a goal without a figure. A line that is undecided keeps its reading. */
 export function asLineRow<T extends Readings>(written: Block, found: T, plainGoal: () => Goal): T {
-  const row = rowOf(written)
+  const row = lineRowOf(written)
   if (row === undefined) return found
   if (row !== 'goal' && row !== 'task') return { ...found, goals: [], monthly: [] }
   // Offsets are those of the text without struck words here.

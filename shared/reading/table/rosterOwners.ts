@@ -1,6 +1,6 @@
 /** The members who own a row because its line names them (RULES R17). They are stored as decisions, so the reader needs no roster. */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { rowOf } from '#shared/plan/blocks/row.ts'
+import { lineRowOf } from '#shared/plan/blocks/row.ts'
 import { type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { type OwnerAnswer, ownerAnswersOf } from '#shared/plan/decisions/owners.ts'
 import { fieldsIn } from '#shared/plan/fields/fields.ts'
@@ -32,7 +32,7 @@ export function rosterOwners(
   return decisionsOf(
     blocks.flatMap((block) => {
       const known = answers.get(block.id) ?? []
-      const found = rowOf(block) ? ownersOfLine(block, rows.get(block.id) ?? [], roster) : []
+      const found = lineRowOf(block) ? ownersOfLine(block, rows.get(block.id) ?? [], roster) : []
       return found.filter(
         (one) =>
           !known.some(({ name, words, isGiven }) => name === one.name && (!isGiven || words === one.words)),

@@ -98,7 +98,7 @@ test('day arithmetic agrees with Date across leap and century years', () => {
 })
 
 test('an event says that its budget is in doubt', async () => {
-  const { bytes } = await exportDoc(importDoc('2027年工作计划\n三月份：\n1、春游，报名费50元'), 'ics')
+  const { bytes } = await exportDoc(importDoc('2027年工作计划\n各分会3月组织春游，报名费50元。'), 'ics')
   expect(eventsOf(Buffer.from(bytes).toString())[0]?.description).toContain('经费：50元\n备注：待核对')
 })
 

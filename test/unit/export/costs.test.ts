@@ -23,7 +23,7 @@ import { adoptedDocx } from '../../harness/adoptedDocx.ts'
 import { exportDoc, importDoc, zipEntry } from '../../harness/exporting.ts'
 
 const STATED = '全年总预算20000元。'
-const INCOME = '另有上级补助5000元。'
+const UNDECIDED = '另有报名费4300元。'
 
 /** Each sheet's rows without their empty cells. */
 async function sheetsIn(bytes: Uint8Array): Promise<unknown[][][]> {
@@ -105,11 +105,11 @@ describe('[R14] the 任务分解表', () => {
   })
 
   test('names an undecided sum instead of a remainder, and drops it once it is dismissed', async () => {
-    const doc = costedDoc('added', STATED, INCOME)
+    const doc = costedDoc('added', STATED, UNDECIDED)
     expect((await taskRows(doc)).slice(-3)).toEqual([
       ['合计（3项）', 18_000, '另有1笔未计入'],
       ['计划总预算', 20_000],
-      [expect.stringMatching(/^未计入.*上级补助.*5000元/u)],
+      [expect.stringMatching(/^未计入.*报名费.*4300元/u)],
     ])
     for (const sum of renderPlan(doc).plan.budget?.leftOut ?? [])
       writeDecisions(doc, decisionsOf([sumDecision(sum, 'leftOut')]))
@@ -117,7 +117,7 @@ describe('[R14] the 任务分解表', () => {
   })
 
   test('counts many undecided sums, and names only three', async () => {
-    const lines = Array.from({ length: 9 }, (_, at) => `另有上级补助${at + 1}00元。`)
+    const lines = Array.from({ length: 9 }, (_, at) => `另有报名费${at + 1}00元。`)
     const rows = await taskRows(costedDoc('added', ...lines))
     expect(rows.at(-4)).toEqual(['合计（3项）', 18_000, '另有9笔未计入'])
   })
@@ -157,7 +157,7 @@ describe('[R14] the annex', () => {
   ] as const)(
     'refers to costs that are %s, and an import does not double them',
     async (combination, rows) => {
-      const doc = annexed(costedDoc(combination, INCOME))
+      const doc = annexed(costedDoc(combination, UNDECIDED))
       expect(sumRows(doc)).toEqual(rows)
       const { plan } = renderPlan(importDoc((await exportDoc(doc, 'md')).bytes))
       expect(plan.monthly.map(({ title, amount }) => [title, amount?.value])).toEqual([['春游', 3000]])
@@ -239,7 +239,7 @@ test.each([
 
 test('[R14] the last look has the overspending, and what is undecided', () => {
   expect(review(costedDoc('added', STATED))).toMatchObject({ overspending: null, questions: [] })
-  expect(review(costedDoc('undecided', '全年总预算1万元。', INCOME))).toMatchObject({
+  expect(review(costedDoc('undecided', '全年总预算1万元。', UNDECIDED))).toMatchObject({
     overspending: { excess: { value: 5000 }, stated: { value: 10_000 }, isAtLeast: true },
     questions: [{ kind: 'sum' }, { kind: 'combination' }],
   })

@@ -10,8 +10,13 @@ import { plainText } from '../../harness/plainText.ts'
 import { testSealing } from '../../harness/stamping.ts'
 import { editPart, ReviewedPlan } from '../../harness/wordReview.ts'
 
-const ENGLISH = ['Recruit 20 new volunteers.', 'Raise £8,000 for the library.', 'Be a good neighbour.']
-const CHINESE = ['发展会员20人。', '举办讲座4场。', '争创先进教工之家。']
+/** The last line of each is long enough to be prose. */
+const ENGLISH = [
+  'Recruit 20 new volunteers.',
+  'Raise £8,000 for the library.',
+  'Be a good neighbour. '.repeat(8).trim(),
+]
+const CHINESE = ['发展会员20人。', '举办讲座4场。', '争创先进教工之家。'.repeat(7)]
 const englishPlan = (lines: string[]): string =>
   ['Oakfield PTA work plan 2027', '## Goals', ...lines].join('\n')
 const chinesePlan = (lines: string[]): string => ['工会2027年工作计划', '一、工作目标', ...lines].join('\n')

@@ -65,7 +65,9 @@ test.each([
   const headings = blocks.filter(({ kind }) => kind === 'heading').map(({ text }) => text)
   expect(headings).toEqual([title, 'Guiding principles', 'Goals', 'Priorities', 'Schedule'])
   expect(plan.sections.map(({ kind }) => kind)).toEqual(KINDS)
-  expect(plan.goals.filter(({ source }) => source === 'block').map(({ value }) => value)).toEqual(targets)
+  const aims = plan.goals.filter(({ source }) => source === 'block')
+  expect(aims.flatMap(({ value }) => value ?? [])).toEqual(targets)
+  expect(aims.length).toBeGreaterThan(targets.length)
   expect(blocks.map(({ text }) => text).join()).not.toMatch(
     /congress|semester|contest|democratic|federation/iu,
   )

@@ -28,9 +28,9 @@ describe('dates in sentences', () => {
     ['March: Recital\nTour - 19 June', ['3 Recital', '6 Tour - 19 June']],
   ])('%s', (text, items) => expect(itemsOf(TITLE + text)).toEqual(items))
 
-  test('a date that could be in either of two months gives no item and no goal', async () => {
+  test('a date that could be in either of two months gives no item, and a goal no deadline', async () => {
     const { plan } = await importOf(`${TITLE}Goals\nHold the tour on 05/09/2028`)
-    expect([plan.monthly, plan.goals]).toEqual([[], []])
+    expect([plan.monthly, plan.goals]).toMatchObject([[], [{ deadline: null, value: null }]])
   })
 
   test.each([

@@ -59,7 +59,7 @@ async function select(source: string, as: ReadAs['as'], ...selections: string[])
 }
 
 test('[R13] marked words are read in any block, several in one', async () => {
-  const prose = `${TITLE}一、主要措施\n4月，先摸清底数再补齐书目。多听职工意见。`
+  const prose = `${TITLE}一、主要措施\n各分会4月，先摸清底数再补齐书目。多听职工意见。`
   expect(itemsIn(await select(prose, 'item', '摸清底数', '再补齐书目'))).toEqual([
     '4 摸清底数',
     '4 再补齐书目',

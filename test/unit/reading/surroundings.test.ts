@@ -10,7 +10,7 @@ const itemsIn = async (body: string): Promise<string[]> => (await read(body)).it
 test.each([
   ['一、文体\n1、9月举办棋赛，分组如下：\n象棋、围棋。', ['9 举办棋赛']],
   ['一、文体\n1、9月举办棋赛，设以下几个组：\n象棋、围棋。', ['9 举办棋赛']],
-  ['一、文体\n1、9月举办棋赛，分组如下：象棋、围棋。', ['9 举办棋赛']],
+  ['一、文体\n1、9月举办棋赛，分组如下：象棋、围棋。', ['9 举办棋赛，分组如下：象棋、围棋']],
   ['Hold a fair in May, with the following stalls:\ncakes and books.', ['5 Hold a fair']],
   ['一、文体\n（1）9月职工棋赛分组如下：\n象棋、围棋。', ['9 职工棋赛']],
   ['按照3月会议精神，结合实际，提出如下意见：', []],

@@ -12,7 +12,7 @@ import { festivalIn } from '../phrases/festivals.ts'
 import { timesIn } from '../phrases/times.ts'
 import { looseMonths } from '../phrases/looseMonths.ts'
 import { topicOf } from '../sums/lines.ts'
-import { INCOME, rowSums } from '../sums/rowSums.ts'
+import { NAMES_INCOME, rowSums } from '../sums/rowSums.ts'
 import { sentencesIn, trimTrailing } from '../text/clauses.ts'
 import { TABLE } from '../text/lines.ts'
 import { withFlags, words } from '../text/patterns.ts'
@@ -34,7 +34,7 @@ const MAX_TASK_MONTHS = 10
 
 /** 1.2, (a), A. and [ ] mark a list's line too. */
 const OTHER_MARKER = /^(?:\d{1,2}\.\d{1,2} +(?=\p{Lu})|\([a-z]\) +|[A-H]\. +|\[ ?\] +)/u
-export function markerOf(text: string): string {
+export function lineMarkerOf(text: string): string {
   const number = typedNumber(text)
   return number && number.level < 3 ? number.text : listMarker(text) || (OTHER_MARKER.exec(text)?.[0] ?? '')
 }
@@ -50,7 +50,7 @@ const AIMS = withFlags('i', words`做到 达到 priorit \baiming\b \bwant\b \bsu
 
 /** The list that a heading opens, or a short line that is only a label. */
 export function labelOf({ kind, level, text }: NewBlock): ListOf | undefined {
-  const label = trimTrailing(toSimplified(text.slice(markerOf(text).length)), '：:。')
+  const label = trimTrailing(toSimplified(text.slice(lineMarkerOf(text).length)), '：:。')
   const isHeading = kind === 'heading'
   if (level === 0) return isReportHeading(text) ? 'past' : undefined
   if (isHeading && isPastSection(text, false)) return 'past'
@@ -58,12 +58,12 @@ export function labelOf({ kind, level, text }: NewBlock): ListOf | undefined {
   const isLabel = !/[\d，,。：:]/u.test(label) && isWithin(label, endsInColon ? 2 * MAX_LABEL : MAX_LABEL)
   if (
     !isHeading &&
-    (!isLabel || (!endsInColon && (markerOf(text) !== '' || !isWithin(label, MAX_LABEL - 4))))
+    (!isLabel || (!endsInColon && (lineMarkerOf(text) !== '' || !isWithin(label, MAX_LABEL - 4))))
   )
     return undefined
   const [about, topic] = [sectionKind(label), topicOf({ text })]
   if (about === 'goals' || (isLabel && AIMS.test(label))) return 'aims'
-  if (topic === 'income' || (topic === 'none' && INCOME.test(label))) return 'income'
+  if (topic === 'income' || (topic === 'none' && NAMES_INCOME.test(label))) return 'income'
   if (topic === 'past') return 'past'
   if (topic === 'budget' || (isHeading && about === 'budget')) return 'costs'
   if (isHeading && (isTimeHeading(text) || ['guiding', 'principles', 'closing'].includes(about)))
@@ -73,7 +73,7 @@ export function labelOf({ kind, level, text }: NewBlock): ListOf | undefined {
 
 /** Aim: 150 members, 目标一：…: a line that calls itself a goal. */
 export function isAim(text: string): boolean {
-  const [, label] = /^([^：:，,。]{2,12})[：:]./u.exec(text.slice(markerOf(text).length)) ?? []
+  const [, label] = /^([^：:，,。]{2,12})[：:]./u.exec(text.slice(lineMarkerOf(text).length)) ?? []
   return label !== undefined && (sectionKind(label) === 'goals' || AIMS.test(toSimplified(label)))
 }
 
@@ -94,9 +94,9 @@ export const numericDateOf = (line: string): ReturnType<typeof dateLabel> =>
   /^\d{1,2}\.\d{1,2} +\p{Script=Han}/u.test(line) ? dateLabel(line, new Set(), true) : null
 
 /** Whether a line has a month and some work. */
-export function isDatedLine(text: string): boolean {
+export function hasDateAndWork(text: string): boolean {
   if (numericDateOf(text)) return true
-  const line = text.slice(markerOf(text).length)
+  const line = text.slice(lineMarkerOf(text).length)
   const [date] = looseMonths(line)
   if (date === undefined) return startsWithOccasion(line)
   if (date.months.length > MAX_TASK_MONTHS || isPeriodLine(line) || labelledTime(line) !== null) return false
@@ -106,19 +106,24 @@ export function isDatedLine(text: string): boolean {
 }
 
 export function startsWithTime(text: string): boolean {
-  const line = text.slice(markerOf(text).length)
+  const line = text.slice(lineMarkerOf(text).length)
   const [date] = looseMonths(line)
   return date !== undefined && /^(?:in |during |on )?$/iu.test(line.slice(0, date.start))
 }
 
-const asBlock = (text: string): Block => ({ id: '' as BlockId, kind: 'paragraph', text, row: 'cost' })
+const asBlock = (text: string, kind: 'paragraph' | 'monthlyItem' = 'paragraph'): Block => ({
+  id: '' as BlockId,
+  kind,
+  text,
+  row: 'cost',
+})
 
-/** Whether a line is a name and its sum. Outside a budget, it must be short and have a sum that may be spent. */
+/** Whether a line is a name and its sum. Outside a budget, it must be short and have a price. */
 export function isPricedLine(text: string, isInBudget = false): boolean {
   if (!isWithin(text, isInBudget ? MAX_LIST_LINE : MAX_PRICED_LINE)) return false
-  const sums = rowSums(asBlock(text))
-  if (isInBudget) return sums.length > 0 && sentencesIn(text).length === 1
-  return sums.some(({ shape }) => shape === 'plain' || shape === 'rate' || shape === 'unclear')
+  if (isInBudget) return rowSums(asBlock(text)).length > 0 && sentencesIn(text).length === 1
+  // Only its words speak for it here, as for a task's price.
+  return rowSums(asBlock(text, 'monthlyItem')).some(({ shape }) => shape === 'plain' || shape === 'rate')
 }
 
 /** 活动经费控制在3万元以内, after the last month's tasks: a total or a limit, and no task's cost. */

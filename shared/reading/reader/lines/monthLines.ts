@@ -2,7 +2,7 @@
 import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import type { NewBlock } from '../items/monthRun.ts'
 import { monthPhrases } from '../phrases/dates.ts'
-import { isPricedLine, labelOf, markerOf } from './listLines.ts'
+import { isPricedLine, labelOf, lineMarkerOf } from './listLines.ts'
 
 export const startsLine = ({ lead }: NewBlock): boolean => lead?.includes('\n') !== false
 export const hasBlankAbove = ({ lead }: NewBlock): boolean => /\n[^\S\n]*\n/u.test(lead ?? '')
@@ -16,7 +16,7 @@ const continues = (block: NewBlock, last: NewBlock): boolean =>
   block.kind !== 'heading' &&
   !block.number &&
   !block.monthHeading &&
-  markerOf(block.text) === '' &&
+  lineMarkerOf(block.text) === '' &&
   (/[。.!?！？]$/u.test(last.text) || isPrice(block.text)) &&
   monthPhrases(block.text.trimStart())[0]?.start !== 0
 

@@ -3,17 +3,18 @@ import type { LineRow } from '#shared/plan/blocks/row.ts'
 import { isFieldLine } from '#shared/plan/fields/fields.ts'
 import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { type NewBlock, undatedItem } from '../items/monthRun.ts'
+import { isTitle } from '../front/sections.ts'
 import { goalsIn } from '../goals/goals.ts'
 import { TABLE, UNFINISHED } from '../text/lines.ts'
 import {
   isAboutAllMoney,
   isAim,
   opensColumns,
-  isDatedLine,
+  hasDateAndWork,
   isListLine,
   isPricedLine,
   labelOf,
-  markerOf,
+  lineMarkerOf,
   numericDateOf,
   startsWithTime,
   type ListOf,
@@ -27,7 +28,7 @@ const decided = (block: NewBlock, row: LineRow): NewBlock => ({ ...block, row })
 
 /** A line's number and its words, whether or not the classifier has parted them. */
 function partsOf({ number, text }: NewBlock): { number: string; text: string } {
-  const own = number ? '' : markerOf(text)
+  const own = number ? '' : lineMarkerOf(text)
   return { number: number || own, text: text.slice(own.length) }
 }
 
@@ -77,8 +78,9 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     (startsLine(block) || (blocks[at - 1]?.level ?? 0) > 1) &&
     blocks[at + 1]?.lead !== '' &&
     isListLine(block.text) &&
-    !isFieldLine(block.text)
-  const dated = blocks.map((block, at) => isFree(block, at) && isDatedLine(block.text))
+    !isFieldLine(block.text) &&
+    !isTitle(block.text)
+  const dated = blocks.map((block, at) => isFree(block, at) && hasDateAndWork(block.text))
   const isInSchedule = scheduleLines(blocks, dated)
   let [list, section] = ['other', 'other'] as [ListOf, ListOf]
   let [hasLines, hasTasks, hasColumns] = [false, false, false]
@@ -87,7 +89,14 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     const isHeading = kind === 'heading'
     // A table in plain text, and figures under 单位：万元, have rules of their own.
     hasColumns = opensColumns(block) || (hasColumns && (level ?? 2) > 1)
-    if (isHeading && !hasColumns && level !== 0 && !block.number && list === 'costs' && isPricedLine(text))
+    if (
+      isHeading &&
+      !hasColumns &&
+      level !== 0 &&
+      !block.number &&
+      list === 'costs' &&
+      isPricedLine(text, true)
+    )
       return { kind: 'paragraph', lead: block.lead, text, row: 'cost' }
     const label = isHeading || kind === 'paragraph' ? labelOf(block) : undefined
     if (isHeading && (level ?? 0) <= 1) section = label ?? 'other'
@@ -113,12 +122,12 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     }
     const isCost = list === 'costs' || (list === 'other' && hasTasks && !isAim(text))
     // The classifier takes any line with a figure for a goal.
-    if (kind === 'goal' && isCost && isPricedLine(text))
+    if (kind === 'goal' && isCost && isPricedLine(text, list === 'costs'))
       return { kind: 'paragraph', lead: block.lead, text: (block.number ?? '') + text, row: 'cost' }
     if (kind === 'goal') return list === 'aims' || isListLine(text) ? asGoal(block) : block
     hasTasks ||= text === TABLE
     if (!isFree(block, at) || !startsLine(block) || list === 'past' || list === 'prose') return block
-    if (list === 'aims' ? !text.endsWith(UNFINISHED) || markerOf(text) !== '' : isAim(text))
+    if (list === 'aims' ? !text.endsWith(UNFINISHED) || lineMarkerOf(text) !== '' : isAim(text))
       return asGoal(block)
     if (list === 'income' || list === 'costs')
       return isPricedLine(text, true) ? decided(block, list === 'costs' ? 'cost' : list) : block

@@ -159,3 +159,31 @@ export function isBarePrice(lead: string, sum: string, after: string): boolean {
   if (gap.trim() === '' && TAKES_OBJECT.test(name)) return false
   return !NAMES_MONEY.test(name) && !SEEKS_MONEY.test(lead + after) && !OTHER_YEAR.test(after)
 }
+
+/** A price's own name has at most so many characters, or English words. A longer one is a sentence about the sum. */
+const MAX_NAME = { characters: 8, words: 4 }
+const AFTER_OWN_PRICE = /^(?:块|ish|左右|吧|算| (?:and|plus|or so|i think|max|all in)\b| \p{Script=Han})/iu
+const NAME_END = /[，;。:(]|,(?!\d)|\.\s|\s[-–—>/]\s|——|(?<=\p{Script=Han}) +(?=\p{L})/u
+
+/**
+ * Whether no word makes the sum of a row anything but its price. It stands alone, or after a short name: 春游（张强，1.2万）,
+ * "Fete. Marquee hire £450". The parts are as for `isKnownCost`, and end at the sums beside it.
+ */
+export function isUngoverned(lead: string, sum: string, after: string): boolean {
+  const clause = lead.split(NAME_END).at(-1) ?? ''
+  // A sum that stands alone is the price of all that is before it.
+  const isAlone = !/\p{L}/u.test(clause)
+  const name = (isAlone ? (lead.split(NAME_END).findLast((one) => /\p{L}/u.test(one)) ?? '') : clause)
+    .replace(LEAD_IN, '')
+    .replace(/(?:共计?|大概|预计)?[\s\p{P}]*$/u, '')
+    .trim()
+  if (THRESHOLD.test(sum) || SEEKS_MONEY.test(isAlone ? lead : clause) || /^退/u.test(name)) return false
+  if (NAMES_MONEY.test(name) && !/[门车]票$/u.test(name)) return false
+  if (!KNOWN_AFTER.test(after) && !AFTER_OWN_PRICE.test(after)) return false
+  if (isAlone) return true
+  if (/\p{Script=Han}/u.test(name)) return /\s$/u.test(clause) || name.length <= MAX_NAME.characters
+  return !TAKES_OBJECT.test(name) && name.split(' ').length <= MAX_NAME.words
+}
+
+/** Whether the words say that money is sought or taken in. */
+export const seeksMoney = (text: string): boolean => SEEKS_MONEY.test(text)

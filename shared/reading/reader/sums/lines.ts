@@ -1,6 +1,6 @@
 /** The lines and table rows that have sums, each with what its place in the plan says about them. */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { type LineRow, rowOf } from '#shared/plan/blocks/row.ts'
+import { type LineRow, lineRowOf } from '#shared/plan/blocks/row.ts'
 import { cacheByInputs, memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Plan, Section, SectionKind } from '#shared/plan/plan.ts'
 import { statedUnit } from '../tables/cells.ts'
@@ -183,7 +183,7 @@ function findLines(plan: Outline, blocks: readonly Block[], currency: string): S
   const place = new Place()
   for (let at = 0, block = blocks[0]; block !== undefined; block = blocks[++at]) {
     const isRow = block.kind === 'cell' || hasCells(block)
-    const row = isRow ? undefined : rowOf(block)
+    const row = isRow ? undefined : lineRowOf(block)
     const isDecided = row !== undefined
     const written = isRow ? [] : isDecided ? rowSums(block) : lineSums(block)
     const mayBeBare = written.length === 0 && !isRow && !isDecided && place.isBudget

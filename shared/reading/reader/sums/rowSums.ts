@@ -1,12 +1,13 @@
 /** The sums of a line that is known to be a row. Each is that row's cost, unless its own clause says otherwise. */
-import { rowOf } from '#shared/plan/blocks/row.ts'
+import { lineRowOf } from '#shared/plan/blocks/row.ts'
 import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import { type Amount, ceilingOf } from '#shared/plan/plan.ts'
 import { markerLength } from '../items/proseTask.ts'
 import { looseMonths } from '../phrases/looseMonths.ts'
-import { COMES_IN, isCost } from '../phrases/spending.ts'
+import { isUngoverned, seeksMoney } from '../phrases/knownCost.ts'
+import { COMES_IN, isCost, isQualified } from '../phrases/spending.ts'
 import type { Span } from '../text/clauses.ts'
 import { withFlags, pattern, words } from '../text/patterns.ts'
 import type { LiveBlock } from '../text/struck.ts'
@@ -20,7 +21,7 @@ import { type LineSum, sumsOf, valuesOf } from './lineSums.ts'
 import { withRates, type WorkedPrice } from './rates.ts'
 
 /** Money that comes in. */
-export const INCOME = withFlags(
+export const NAMES_INCOME = withFlags(
   'i',
   words`收入 来源 回拨 拨[缴入] 返还 赞助 捐款 利息 (?:上级|财政|行政|政府).{0,4}(?:补[助贴]|拨)`,
   pattern`\b${words`income revenues? receipts proceeds takings profits? sponsorships? grant precept make raises? (?:brings?|coming)\sin`}\b|^in:`,
@@ -72,8 +73,9 @@ function pricesIn(block: LiveBlock): WorkedPrice[] {
 /** What a sum's own clause makes of it. `shape` is what its title does. */
 function shapeOf(shape: Shape, price: WorkedPrice, clause: string, isBudgetLine: boolean): Shape {
   if (FORMER.test(clause)) return 'past'
-  // A figure that names no currency is only offered as income.
-  if (INCOME.test(clause)) return isBudgetLine || price.amount.unit !== '' ? 'income' : 'unclear'
+  // A task's figure is only offered as income if it names no currency, or is yet to be asked for.
+  const isSure = isBudgetLine || (price.amount.unit !== '' && !/申请|争取/u.test(clause))
+  if (NAMES_INCOME.test(clause)) return isSure ? 'income' : 'unclear'
   if (shape === 'partial' && !price.isWorked) return shape
   if (isBudgetLine && ['total', 'subtotal', 'part', 'overall'].includes(shape)) return shape
   // "Agreed budget £7,500" may be all of it.
@@ -81,6 +83,18 @@ function shapeOf(shape: Shape, price: WorkedPrice, clause: string, isBudgetLine:
   if (price.isDoubtful || price.role === 'difference' || LIMIT.test(clause) || EITHER_WAY.test(clause))
     return 'unclear'
   return price.role === 'rate' ? 'rate' : 'plain'
+}
+
+/** A task's line may be about money that it does not spend: 申请补助900元, 修订制度，支出超过900元须集体研究. */
+function isTaskPrice(written: string, price: WorkedPrice, previous?: Span, next?: Span): boolean {
+  const text = plainForm(written)
+  const [lead, after] = [text.slice(previous?.end ?? 0, price.start), text.slice(price.end, next?.start)]
+  // 插花 900元，学员自付
+  const note = /^ ?\([^)]*\)/u.exec(after)?.[0] ?? ''
+  if (seeksMoney(note) || FORMER.test(note) || (next === undefined && COMES_IN.test(after))) return false
+  if (price.isWorked || price.role === 'rate') return !seeksMoney(lead)
+  if (price.amount.comparator === '>=' || isQualified(written, price)) return false
+  return isCost(written, price) || isUngoverned(lead, text.slice(price.start, price.end), after)
 }
 
 const valueOf = ({ sum: { amount } }: LineSum): number => ceilingOf(amount)
@@ -125,7 +139,7 @@ export const hasBudgetLabel = (text: string): boolean => fieldsIn(text).some(({ 
 export type RowSum = LineSum & { isWorked: boolean }
 
 export const rowSums = memoizeWeak((block: LiveBlock): RowSum[] => {
-  const row = rowOf(block)
+  const row = lineRowOf(block)
   const prices = pricesIn(block)
   const text = plainForm(block.text)
   const found = sumsOf(block, prices)
@@ -135,6 +149,9 @@ export const rowSums = memoizeWeak((block: LiveBlock): RowSum[] => {
     if (price === undefined || (price.isLabelled && !isBudgetLine)) continue
     const clause = clauseOf(text, price, prices[at - 1], prices[at + 1])
     one.shape = shapeOf(one.shape, price, clause, isBudgetLine)
+    const isPrice = one.shape === 'plain' || one.shape === 'rate'
+    if (row === 'task' && isPrice && !isTaskPrice(block.text, price, prices[at - 1], prices[at + 1]))
+      one.shape = 'unclear'
     // A goal's sum is its target, unless it is called a cost or is worked out.
     const isSpent = price.isWorked || BUDGET_WORD.test(clause) || isCost(block.text, price)
     if (row === 'goal' && (one.shape === 'income' || (one.shape === 'plain' && !isSpent)))

@@ -40,7 +40,6 @@ test.each([
 ])('[R14] %s is counted', (task) => expect(totalOf(inMarch(task))).toBe(900))
 
 test.each([
-  '举办义卖，预计收入900元',
   '组织春游，报名费900元',
   '每月收缴会费900元',
   '举办棋赛，去年花了900元',
@@ -50,8 +49,6 @@ test.each([
   '举办棋赛和球赛，经费各900元',
   '改用线上报名，由此能够省下纸张费900元',
   '向上级工会申请补助经费900元',
-  'Run a stall that should make £900 for the fund',
-  'Hold a raffle to raise £900',
   'Run the quiz, where the winning team takes home £900',
   // No rule lists these kinds of sum. They are asked about because their words are not known to name a cost.
   '向区里申请补助900元',
@@ -79,6 +76,24 @@ test.each([
   const { plan, questions } = await importOf(inMarch(task))
   expect(totalBudget(plan)).toMatchObject({ sums: [], notes: [{ reason: 'doubt' }] })
   expect(questions).toEqual([expect.stringMatching(/^sum /u)])
+})
+
+test.each([
+  '举办义卖，预计收入900元',
+  'Run a stall that should make £900 for the fund',
+  'Hold a raffle to raise £900',
+])('[R22] %s is income', async (task) => {
+  const { plan } = await importOf(inMarch(task))
+  expect([totalBudget(plan).sums, plan.income?.map(({ amount }) => amount.value)]).toEqual([[], [900]])
+})
+
+test.each([
+  ['5月举办比赛。经费3000元。', 3000],
+  ['5月举办比赛，经费800元。另购器材，预算3000元。', 3800],
+  ['5月举办比赛，场地费用2000元，奖品费用1000元，合计3000元。', 3000],
+])('[R22] the line %s is one task that costs %d', async (text, cost) => {
+  const { plan, questions } = await importOf(`2027年工作计划\n一、主要工作\n${text}`)
+  expect([plan.monthly.map(({ amount }) => amount?.value), questions]).toEqual([[cost], []])
 })
 
 test.each([
@@ -130,10 +145,11 @@ test.each([
   'Aim for £900',
   'Stall should make £900',
   'Summer fair, at least £900',
-])('[R14] %s is no bare price, and is not counted unasked', (task) => {
+])('[R14] %s is no bare price, and is not counted unasked', async (task) => {
   const plan = planOf(inMarch(task))
   expect(totalBudget(plan).sums).toEqual([])
   expect(plan.budget?.leftOut).toMatchObject([{ isDecided: false }])
+  expect(totalBudget((await importOf(inMarch(task))).plan).sums).toEqual([])
 })
 
 test.each([
@@ -186,12 +202,9 @@ test.each(['建成书屋2个，经费900元，用于下列工作。', '建成书
 
 test.each([
   ['加强阵地建设（经费：3000元）。', []],
-  ['5月举办比赛。经费3000元。', ['经费3000元']],
-  ['5月举办比赛，经费800元。另购器材，预算3000元。', ['另购器材，预算3000元']],
   ['5月举办比赛。服装款3000元由工会承担。', ['服装款3000元由工会承担']],
   ['每季度举办比赛，地点轮换，一场300元。', ['每季度举办比赛，地点轮换，一场300元']],
   ['5月举办比赛（经费：800元）。', []],
-  ['5月举办比赛，场地费用2000元，奖品费用1000元，合计3000元。', ['场地费用2000元', '奖品费用1000元']],
   ['全年总预算5万元。去年经费4万元。', ['去年经费4万元']],
 ])('in %s, the sums that are asked about are %j', async (text, asked) => {
   const { questions } = await importOf(`2027年工作计划\n一、主要工作\n${text}`)

@@ -40,7 +40,7 @@ test.each([
 })
 
 test('[R14] a sum that the author called the budget is the year’s', () => {
-  const doc = decideAll(costedDoc('added', '另有上级补助5万元。'), 'stated')
+  const doc = decideAll(costedDoc('added', '另有报名费5万元。'), 'stated')
   expect(budgetOf(frozenPlanOf(doc))).toMatchObject({ planned: 50_000, basis: 'text' })
 })
 
@@ -60,10 +60,10 @@ function printed(frozen: FrozenPlan, ...events: ProgressEvent[]): string[] {
 }
 
 describe('[R14] the remainder of a year', () => {
-  const INCOME = '另有上级补助5000元。'
+  const UNDECIDED = '另有报名费5000元。'
 
   test.each([1000, 30_000])('is not given while a sum is undecided, with %d spent', (spent) => {
-    expect(printed(frozenPlanOf(costedDoc('added', INCOME)), spend(spent))).toEqual([
+    expect(printed(frozenPlanOf(costedDoc('added', UNDECIDED)), spend(spent))).toEqual([
       `预算18000元，另有1项未计入，已支出${spent}元`,
       `经费支出|18000元，另有1项未计入|${spent}元`,
     ])
@@ -85,7 +85,7 @@ describe('[R14] the remainder of a year', () => {
   })
 
   test('is given once the author has decided', () => {
-    const frozen = frozenPlanOf(decideAll(costedDoc('added', INCOME), 'leftOut'))
+    const frozen = frozenPlanOf(decideAll(costedDoc('added', UNDECIDED), 'leftOut'))
     expect(printed(frozen, spend(1000))).toEqual([
       '预算18000元，已支出1000元，剩余17000元',
       '经费支出|18000元|1000元',
@@ -96,8 +96,8 @@ describe('[R14] the remainder of a year', () => {
   test('is given for a total that the chair sets or the text states, which no other sum changes', () => {
     const line = '预算20000元，已支出1000元，剩余19000元'
     const set = { kind: 'budget-set', amount: 20_000 } as const
-    expect(printed(frozenPlanOf(costedDoc('added', INCOME)), spend(1000), set)[0]).toBe(line)
-    expect(printed(frozenPlanOf(costedDoc('added', '全年总预算20000元。', INCOME)), spend(1000))[0]).toBe(
+    expect(printed(frozenPlanOf(costedDoc('added', UNDECIDED)), spend(1000), set)[0]).toBe(line)
+    expect(printed(frozenPlanOf(costedDoc('added', '全年总预算20000元。', UNDECIDED)), spend(1000))[0]).toBe(
       line,
     )
   })
@@ -112,7 +112,7 @@ describe('[R14] the remainder of a year', () => {
 })
 
 test('next year’s draft keeps the decisions about sums', () => {
-  const doc = decideAll(costedDoc('included', '另有上级补助5000元。'), 'leftOut')
+  const doc = decideAll(costedDoc('included', '另有报名费5000元。'), 'leftOut')
   const source = { front: blocksOfDoc(doc).front, nodes: storedNodes(doc), progress: null }
   const { front, blocks } = draftNextYear(source, 1, () => BlockId.parse('new'))
   expect(readPlan(front, blocks)).toMatchObject({
