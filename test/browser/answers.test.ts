@@ -12,9 +12,9 @@ type Edit = [before: string, after: string]
 type Journey = {
   locale: string
   text: string
-  labels: Record<'task' | 'plain' | 'goal' | 'section' | 'eligible', string>
+  labels: Record<'task' | 'plain' | 'goal' | 'leftOut' | 'eligible', string>
   /** Words of the lines that are misread, and a cost of the section whose sums are not counted. */
-  misread: Record<'reminder' | 'task' | 'goal' | 'cost', string>
+  misread: Record<'reminder' | 'task' | 'goal' | 'balance', string>
   online: Edit[]
   offline: Edit[]
   titles: string[]
@@ -40,10 +40,10 @@ const JOURNEYS: Journey[] = [
       task: '工作',
       plain: '普通文字',
       goal: '目标',
-      section: '本节的所有金额',
+      leftOut: '不计入',
       eligible: '应到',
     },
-    misread: { reminder: '穿好运动鞋', task: '整理会员档案', goal: '食堂让大家满意', cost: '650元' },
+    misread: { reminder: '穿好运动鞋', task: '整理会员档案', goal: '食堂让大家满意', balance: '8000元' },
     online: [
       ['穿好运动鞋', '请自备手套'],
       ['210', '235'],
@@ -75,10 +75,10 @@ const JOURNEYS: Journey[] = [
       task: '工作',
       plain: '普通文字',
       goal: '目標',
-      section: '本節的所有金額',
+      leftOut: '不計入',
       eligible: '應到',
     },
-    misread: { reminder: '穿好運動鞋', task: '整理會員檔案', goal: '食堂讓大家滿意', cost: '650元' },
+    misread: { reminder: '穿好運動鞋', task: '整理會員檔案', goal: '食堂讓大家滿意', balance: '8000元' },
     online: [
       ['穿好運動鞋', '請自備手套'],
       ['210', '235'],
@@ -110,10 +110,15 @@ Mooring: £500`,
       task: 'Task',
       plain: 'Plain text',
       goal: 'Goal',
-      section: 'All sums of this section',
+      leftOut: 'Not counted',
       eligible: 'Eligible',
     },
-    misread: { reminder: 'Bring dry', task: 'Somebody has to', goal: 'We want a boathouse', cost: '£650' },
+    misread: {
+      reminder: 'Bring dry',
+      task: 'Somebody has to',
+      goal: 'We want a boathouse',
+      balance: '£8,000',
+    },
     online: [
       ['Bring dry clothes', 'Wear warm gloves'],
       ['210', '235'],
@@ -151,13 +156,12 @@ test.each(JOURNEYS)(
     const { answers, table, adoption } = desk
     await table.showText()
     await desk.restartOffline()
-    await expect.poll(() => answers.undecided()).toHaveLength(4)
+    await expect.poll(() => answers.undecided()).toHaveLength(1)
     await answers.setLine(misread.reminder, labels.plain)
     await answers.setLine(misread.task, labels.task)
     await answers.setLine(misread.goal, labels.goal)
-    await answers.openSum(misread.cost)
-    await answers.item(labels.section).click()
-    await answers.section.confirm()
+    await answers.openSum(misread.balance)
+    await answers.choose(labels.leftOut)
     await table.openTab()
     await desk.totals.combineFromTable('added')
     await expect.poll(() => table.total.textContent()).toContain('5,860')

@@ -45,6 +45,7 @@ describe('[R21] position', () => {
     ['May: Plant sale. Priya and Dev. Bring pots.', [[5]]],
     ['4月：春游。自带午餐。', [[4]]],
     ['4月：春游；棋赛', [[4], [4]]],
+    ['一、主要措施¶4月组织健步走，7月开展高温慰问。', [[4], [7]]],
     ['feb - quiz¶litter pick in april¶carols, dec', [[2], [4], [12]]],
     ['Events¶- Picnic (June)¶- Walk (July)¶- Dinner (November)', [[6], [7], [11]]],
     ['第一季度¶续签合同（二月）¶走访会员', [[2], [1, 2, 3]]],

@@ -39,12 +39,18 @@ export function lineMarkerOf(text: string): string {
   return number && number.level < 3 ? number.text : listMarker(text) || (OTHER_MARKER.exec(text)?.[0] ?? '')
 }
 
-/** Longer lines, and those that divide at a semicolon into several dated parts, are prose. */
+function afterLeadingDate(clause: string): string {
+  const [date] = looseMonths(clause)
+  return date?.start === 0 ? clause.slice(date.end) : ''
+}
+
+/** Longer lines, and those that divide into several dated parts, are prose. */
 export const isListLine = (text: string): boolean =>
   isWithin(text, MAX_LIST_LINE) &&
   !/[\n\t：:]$|[\n\t]/u.test(text) &&
   !text.includes(TABLE) &&
-  text.split(/[；;]/u).filter((part) => looseMonths(part).length > 0).length < 2
+  text.split(/[；;]/u).filter((part) => looseMonths(part).length > 0).length < 2 &&
+  text.split(/[，,。]/u).filter((part) => /\p{L}{2}/u.test(afterLeadingDate(part.trim()))).length < 2
 
 const AIMS = withFlags('i', words`做到 达到 priorit \baiming\b \bwant\b \bsuccess\b`)
 
