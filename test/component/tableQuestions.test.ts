@@ -91,7 +91,7 @@ test.each([
 test('an import ends on the table only if it has anything to decide', async () => {
   const app = await mountPath('/')
   await app.importDialog.importText(DOUBTFUL)
-  await app.table.click('3处待确认')
+  await app.table.click('2处待确认')
   await app.pasteNote.text('识别到').waitFor()
   await focus(app).toBe('筹集慰问金600010000元 title')
   await app.remount('/')

@@ -177,7 +177,8 @@ export class Editor extends Region {
   listing(): Promise<string> {
     return this.root.evaluate((root) => {
       const copy = root.cloneNode(true) as HTMLElement
-      for (const widget of copy.querySelectorAll('.chips, [class^="collaboration-carets"]')) widget.remove()
+      for (const widget of copy.querySelectorAll('.chips, .budget-foot, [class^="collaboration-carets"]'))
+        widget.remove()
       const joiner = '\u2060'
       const text = (element: Element): string => (element.textContent ?? '').replaceAll(joiner, '').trim()
       const cell = (one: Element): string => {
