@@ -209,6 +209,7 @@ export function blocksOfNodes(nodes: readonly TextNode[], blocksBefore = 0, tabl
           ...blockText(deepText(cell)),
           ...layoutOf(cell.children[0]?.attrs),
           ...(index === 0 && pageField(attrs['page'])),
+          ...rowField(cell.attrs['row']),
           cell: {
             table: tables,
             header: cell.type === NODES.tableHeader,

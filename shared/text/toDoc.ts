@@ -140,6 +140,7 @@ export function nodesOfBlocks(blocks: readonly Block[]): NodeJson[] {
           ...(colspan === 1 ? {} : { colspan }),
           ...(role === undefined ? {} : { columnRole: role }),
           ...(widths && { widths: widths.join() }),
+          ...rowField(block.row),
         },
         content: [
           ...splitMarkedLines(wordsOf(block)).map((line) => withLayout(paragraph(line), block)),

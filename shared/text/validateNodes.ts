@@ -25,7 +25,7 @@ const textBlock = (defaults: object): NodeRule => ({
 })
 const CELL: NodeRule = {
   children: BLOCKS,
-  attributes: ['id', 'rowspan', 'colspan', 'colwidth', 'align', 'columnRole', 'widths'],
+  attributes: ['id', 'rowspan', 'colspan', 'colwidth', 'align', 'columnRole', 'widths', 'row'],
 }
 
 /** The editor's schema, restated without TipTap. A test keeps the two equal. */

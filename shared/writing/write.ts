@@ -115,6 +115,9 @@ function changeOf(
     if (isWritten) Object.assign(answers, renameNotes(copy, operation))
     if (isWritten && operation.type === 'costsInclude')
       setDecision(answers, { about: 'costs', includeEntries: operation.entries })
+    // Words that only offered a row have none to drop.
+    if (isWritten && operation.type === 'plain' && copy.block(operation.of.block)?.row === 'none')
+      Object.assign(answers, dropProse(copy.first, operation.of.block, operation.of))
     if (isWritten && operation.type === 'drop' && operation.entry.kind !== 'cost' && operation.entry.span)
       Object.assign(answers, dropProse(copy.first, operation.entry.block, operation.entry.span))
   }

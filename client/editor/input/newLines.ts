@@ -4,6 +4,7 @@ import type { Node } from '@tiptap/pm/model'
 import type { Transaction } from '@tiptap/pm/state'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { NewLine } from '#shared/reading/typing/parts.ts'
+import { transferOf } from '../transferOf.ts'
 import { isLocalEdit } from '../yjs/binding.ts'
 import { changedIds } from '../schema/ids.ts'
 import { isParagraph, SUPPLIES_NUMBERS } from '../commands/listLines.ts'
@@ -65,5 +66,6 @@ export function trackLine(editor: Editor, transaction: Transaction): void {
   }
   if (isRevisable || line.state === 'returned' || (line.state === 'empty' && hasNoWords(node, line)))
     line.state = 'typed'
+  if (transferOf(transaction)) line.isPasted = true
   if (isParagraph(parent) && !parent.textContent.startsWith(line.supplied)) line.supplied = ''
 }

@@ -5,6 +5,7 @@ import { NodeSelection, Plugin } from '@tiptap/pm/state'
 import { fixTables, isInTable } from '@tiptap/pm/tables'
 import type { EditorView } from '@tiptap/pm/view'
 import { parseColumnRole } from '#shared/plan/blocks/block.ts'
+import { rowField } from '#shared/plan/blocks/row.ts'
 import { widthsField } from '#shared/plan/blocks/columns.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { isLocalEdit } from '../yjs/binding.ts'
@@ -106,6 +107,11 @@ export const ColumnAttributes = Extension.create({
           renderHTML: ({ columnRole }: Record<string, unknown>) => ({
             'data-column-role': parseColumnRole(columnRole),
           }),
+        },
+        row: {
+          default: null,
+          parseHTML: (element) => rowField(element.dataset['row']).row ?? null,
+          renderHTML: ({ row }: Record<string, unknown>) => ({ 'data-row': rowField(row).row }),
         },
         widths: {
           default: null,

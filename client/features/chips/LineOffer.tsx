@@ -8,6 +8,8 @@ import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ariaKeys, keysLabel } from '../../lib/shortcuts.ts'
+import { rowOffers } from '#shared/reading/table/rowOffers.ts'
+import { blocksOfLine } from '../answers/giveAnswer.ts'
 import { lineSubject } from '../answers/lines.ts'
 import { answerWords } from '../answers/messages.ts'
 import { useBeside } from '../fieldEditor/useBeside.ts'
@@ -24,12 +26,13 @@ function elementOfLine({ view, state }: Editor): Node | null {
 const chosenBlock = ({ state }: Editor): BlockId | null =>
   state.selection.$from.parent.attrs['level'] === 0 ? null : blockAtCursor(state)
 
-/** A line with a sum has chips, and they lead to the same menu. */
+/** A line with a sum or an offer has chips, and they lead to the same menu. */
 const hasNoChips = (typed: TypedPlanState, block: BlockId): boolean =>
   !typed.front.summary &&
   !typed.isWordsOnly &&
   rowsByBlock(typed)(block).length === 0 &&
   !chipSumsOf(typed.plan).has(block) &&
+  !blocksOfLine(typed, block).some((one) => rowOffers(typed, one).length > 0) &&
   lineSubject(typed, block).lines.length > 0
 
 function OfferButton({ editor }: { editor: Editor }): ReactNode {

@@ -1,12 +1,13 @@
-/** Puts a block's chips into lines: one for each row, and one for each sum that belongs to none. */
+/** Puts a block's chips into lines: one for each row or offer of a row, and one for each sum that belongs to none. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import { overlap, quoteSpan } from '#shared/reading/reader/entries.ts'
+import { kindOf, overlap, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import type { LineAnswer } from '../answers/lines.ts'
 import { answerWords } from '../answers/messages.ts'
 import type { ChipAction, ChipLine, RowChip } from './chip.ts'
 import { entryChips, type EntryFacts } from './entryChips.ts'
+import { chipWords } from './messages.ts'
 import { type ChipSum, sumChip, sumKindChip } from './sumChips.ts'
 
 const spanOfSum = ({ start, quote }: Sum) => ({ start, end: start + quote.length })
@@ -38,6 +39,7 @@ export function chipLinesOf(
   block: Block,
   entries: readonly EntryFacts[],
   sums: readonly ChipSum[],
+  offers: readonly Reading[],
 ): ChipLine[] {
   const byEntry = Map.groupBy(sums, (sum) => entryWith(sum, entries))
   const apart = byEntry.get(undefined) ?? []
@@ -68,7 +70,20 @@ export function chipLinesOf(
       chips: [...sumKindChip(own), sumChip(own, costs.indexOf(own)), more],
     }
   })
-  return [...ofEntries, ...ofSums]
+  const ofOffers = offers.map((offer) => {
+    const menu = { type: 'line', block: block.id, words: { block: block.id, ...quoteSpan(offer) } } as const
+    const name = messagesNow(answerWords).lines[kindOf(offer)]
+    const { doubtful, offered } = messagesNow(chipWords)
+    const chip: RowChip = {
+      look: 'asks',
+      slot: 'lead',
+      words: doubtful(name),
+      label: offered(offer.quote, name),
+      action: menu,
+    }
+    return { start: offer.start, title: offer.title ?? offer.quote, chips: [chip] }
+  })
+  return [...ofEntries, ...ofSums, ...ofOffers]
     .sort((a, b) => a.start - b.start)
     .map(({ title, chips }) => ({ title, chips }))
 }

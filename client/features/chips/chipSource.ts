@@ -4,6 +4,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { cacheByInputs, memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { doubtedField } from '#shared/reading/reader/entries.ts'
+import { rowOffers } from '#shared/reading/table/rowOffers.ts'
 import type { TaskRow } from '#shared/reading/table/table.ts'
 import { budgetsIn } from '#shared/writing/costs/sums.ts'
 import type { BlockChips, PlanChips } from '../../editor/readings/chipDecorations.ts'
@@ -80,17 +81,19 @@ export function createChipSource({
           ? cached(block, [JSON.stringify(lines)], () => drawn(block, lines))
           : undefined
       }
-      if (own.length + sums.length === 0) return undefined
+      const offers = asks ? rowOffers(typed, block) : []
+      if (own.length + sums.length + offers.length === 0) return undefined
       const entries = own.map((row) => {
-        const [offered, openSum] = [offersOf(row), asks ? openSumOf(typed, row) : undefined]
-        return { row, block, lang: plan.lang, offered, openSum, colours }
+        const openSum = asks ? openSumOf(typed, row) : undefined
+        return { row, block, lang: plan.lang, offered: offersOf(row), openSum, colours }
       })
       const inputs = [
         language,
         JSON.stringify([sums, entries.map(({ row, offered }) => [row.cost, offered])]),
         ...own.map(({ cells }) => cells),
+        ...offers,
       ]
-      return cached(block, inputs, () => drawn(block, chipLinesOf(block, entries, sums)))
+      return cached(block, inputs, () => drawn(block, chipLinesOf(block, entries, sums, offers)))
     })
     return {
       ofBlock: (block) => ofBlock(block)?.chips,

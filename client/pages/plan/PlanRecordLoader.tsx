@@ -5,7 +5,7 @@ import type { TextSession } from '../../sync/session/sessionManager.ts'
 import { useLazyModule } from '../../ui/lazyComponent.tsx'
 import { useFullSession } from './useFullSession.ts'
 import { type PlanScreen, type ShellState, usePlanScreen } from './usePlanScreen.ts'
-import { useTypedOwners } from './useTypedOwners.ts'
+import { useLeftLines } from './useLeftLines.ts'
 
 export { IssueCounter } from './IssueCounter.ts'
 
@@ -21,7 +21,7 @@ type Props = ShellState & { onChange: (loaded: Loaded) => void }
 
 function Screen({ session, onChange, ...shell }: Props & { session: PlanSession }): null {
   const screen = usePlanScreen(session, shell)
-  useTypedOwners(screen)
+  useLeftLines(screen)
   const controls = useLazyModule(loadControls)
   useLayoutEffect(() => onChange({ screen, controls }), [screen, controls, onChange])
   useEffect(() => {

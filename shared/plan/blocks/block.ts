@@ -50,7 +50,7 @@ export type Block = {
   months?: readonly number[]
   /** Monthly items only, on the first of a month's run: the heading's source characters up to the item's number (三月份：\n); null is the automatic heading. */
   monthHeading?: string | null
-  /** Goals, monthly items and paragraphs: what the line was decided to be (row.ts). Absent if it is undecided. */
+  /** Goals, monthly items, paragraphs and cells: what the line was decided to be (row.ts). Absent if it is undecided. */
   row?: LineRow
   /** The stored corrections as one value (shared/plan/decisions/correction.ts); null is none. */
   fix?: string | null

@@ -40,10 +40,15 @@ const isFigureOfCost = ({ value }: Goal, costs: readonly RowSum[]): boolean =>
       (isWorked && sum.amount.value % value === 0 && sum.quote.includes(String(value))),
   )
 
-/** `plainGoal` is the line as a goal without a figure. A line that is undecided keeps its reading. */
-export function asLineRow<T extends Readings>(written: Block, found: T, plainGoal: () => Goal): T {
+/** `plainGoal` is the line as a goal without a figure. An undecided line keeps its reading, and so does a paragraph whose list or heading makes it a row (`isPlaced`). */
+export function asLineRow<T extends Readings>(
+  written: Block,
+  found: T,
+  plainGoal: () => Goal,
+  isPlaced: boolean,
+): T {
   const row = lineRowOf(written)
-  if (row === undefined) return found
+  if (row === undefined || written.cell || (row === 'none' && isPlaced)) return found
   if (row !== 'goal' && row !== 'task') return { ...found, goals: [], monthly: [] }
   // Offsets are those of the text without struck words here.
   const block = 'offsets' in written ? { ...written, offsets: undefined } : written

@@ -268,7 +268,10 @@ function readText(block: Block, context: BlockContext, withTwins: boolean): Bloc
     columns: block.kind === 'paragraph' ? (headerColumns(written) ?? spacedColumns(written)) : null,
   }
   // The cells of a table in plain text have their own rules.
-  return row === null ? asLineRow(block, found, plainGoal) : found
+  if (row !== null) return found
+  const isPlaced =
+    context.recurrence !== null || context.stageMonths.length > 0 || context.sectionKind === 'goals'
+  return asLineRow(block, found, plainGoal, isPlaced)
 }
 
 /** The sections around the work. */

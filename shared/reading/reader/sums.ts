@@ -15,7 +15,14 @@ export { costOf, isSameBudget } from './sums/entryCost.ts'
 export { mayBeForeign } from './sums/foreignSums.ts'
 export { sumShapeOf } from './sums/found.ts'
 export { lineSums, REST_OF_VALUE } from './sums/lineSums.ts'
-export { isNameAndPrice, type SumLine, linesWithSums, topicOf, withoutDuplicates } from './sums/lines.ts'
+export {
+  isNameAndPrice,
+  type SumLine,
+  linesWithSums,
+  namesSpending,
+  topicOf,
+  withoutDuplicates,
+} from './sums/lines.ts'
 export { timesPaid } from './sums/repeats.ts'
 export { type BudgetTextLine, hasPeriod, statedTotal } from './sums/stated.ts'
 export { sumCellsOf } from './sums/tableSums.ts'

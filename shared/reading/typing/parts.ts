@@ -15,6 +15,8 @@ export type NewLine = {
   endsList?: boolean
   /** It was already a goal or an item when she started on it, as in a template. */
   keepsKind?: boolean
+  /** She pasted or dropped words into it. */
+  isPasted?: boolean
   /** She is still typing it, so its words are not read. */
   isUnfinished?: boolean
 }

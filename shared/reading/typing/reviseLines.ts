@@ -5,6 +5,8 @@ import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { keepNumbers } from '#shared/plan/numbering/keepNumbers.ts'
 import { type BlockLabel, printNumber, sameRun, typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
+import { fieldsIn } from '#shared/plan/fields/fields.ts'
+import { startsWithTime } from '../reader/lines.ts'
 import { UNFINISHED } from '../reader/text.ts'
 import { endsList, readWithMarkers } from './markers.ts'
 import { monthsAlone } from './opening.ts'
@@ -78,6 +80,15 @@ const mayChange = ({ line, words, marker, read }: ReadTypedPart): boolean =>
 
 const wordsStart = ({ end, words }: ReadTypedPart): number => end - words.length
 
+/** A typed paragraph gives no row, unless it starts with a time or has labelled fields. A pasted one is read as an import is. */
+const isTypedProse = ({ kind, row, text }: Block, part: ReadTypedPart | undefined): boolean =>
+  kind === 'paragraph' &&
+  row === undefined &&
+  part?.words !== UNFINISHED &&
+  part?.line?.isPasted !== true &&
+  !startsWithTime(text) &&
+  fieldsIn(text).length === 0
+
 /** Each block takes the id of the line that its words start in, if it is the first to do so. */
 function revisionOf(parts: ReadTypedPart[], makeId: () => BlockId): Revision {
   const unused = new Set(parts)
@@ -92,6 +103,7 @@ function revisionOf(parts: ReadTypedPart[], makeId: () => BlockId): Revision {
     if (part) unused.delete(part)
     const lead = index === 0 ? (parts[0]?.block.lead ?? null) : own.lead?.includes('\n') ? null : ''
     const block: Block = { ...own, id: part?.block.id ?? makeId(), lead }
+    if (isTypedProse(block, part)) block.row = 'none'
     if (part?.heading && !part.block.monthHeading && own.monthHeading === part.heading)
       block.monthHeading = null
     const line = { supplied: '', ...part?.line, endsList: index === 0 && parts[0]?.line?.endsList === true }

@@ -6,6 +6,7 @@ import { planOfTaskSheet } from './planOfTaskSheet.ts'
 import { takeAnnex } from './takeAnnex.ts'
 import { takeTaskSheet } from './takeTaskSheet.ts'
 import { withAnnexValues } from './withAnnexValues.ts'
+import { withIncomeCells } from './withIncomeCells.ts'
 import { withImportedPeriod } from './withImportedPeriod.ts'
 
 /**
@@ -28,7 +29,11 @@ export function importPlan(
   const read = toBlocks(taken?.document ?? document, makeId, decideRows)
   // A JSON export keeps what it stored.
   const dated = document.content ? read : withImportedPeriod(read, makeId)
-  const content = { ...read, front: dated.front, blocks: [...dated.blocks] }
+  const content = {
+    ...read,
+    front: dated.front,
+    blocks: [...(document.content ? dated.blocks : withIncomeCells(dated))],
+  }
   if (taken === null) return { ...content, unused: [] }
   const { front, blocks, unused } = withAnnexValues(content, taken.annex, makeId)
   return { ...content, front, blocks: [...blocks], unused }

@@ -9,7 +9,7 @@ import { withOwners } from '#shared/writing/import/withOwners.ts'
 import { readText } from '#shared/writing/write.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { testId } from '../../harness/ids.ts'
-import { entryWith, linesIn, textOf, written } from '../../harness/operations.ts'
+import { entryWith, linesIn, tableOf, textOf, written } from '../../harness/operations.ts'
 
 const PEOPLE = ['王芳', '李文明', '陈晓燕', '左大为', 'Priya Nair', 'Dev Patel', 'Will Stone', 'April Moss']
 
@@ -45,6 +45,8 @@ describe('[R21] position', () => {
     ['May: Plant sale. Priya and Dev. Bring pots.', [[5]]],
     ['4月：春游。自带午餐。', [[4]]],
     ['4月：春游；棋赛', [[4], [4]]],
+    ['3月¶植树¶9月¶体检¶每月：生日蛋糕券', [[3], [9], []]],
+    ['11月¶体检¶12月¶联欢¶城北小学工会¶2027年1月8日', [[11], [12]]],
     ['一、主要措施¶4月组织健步走，7月开展高温慰问。', [[4], [7]]],
     ['feb - quiz¶litter pick in april¶carols, dec', [[2], [4], [12]]],
     ['Events¶- Picnic (June)¶- Walk (July)¶- Dinner (November)', [[6], [7], [11]]],
@@ -147,6 +149,14 @@ describe('[R22] the lines of a budget', () => {
   test('a label right below the last month’s tasks opens the income', () => {
     const text = imported('May¶Fair £80¶June¶Quiz £40¶Income¶Raffle £300¶Subs £500')
     expect(moneyOf(text)).toEqual({ ...NONE, rows: [80, 40], income: [300, 500] })
+  })
+
+  test.each([
+    `## 一、收支${tableOf('项目|收入|支出', '会费|5000|', '回拨|8000|', '慰问||6000', '合计|13000|6000')}`,
+    `## 一、经费来源\n本年预算的来路${tableOf('项目|金额', '会费|5000', '回拨|8000')}\n## 二、支出${tableOf('项目|金额', '慰问|6000')}`,
+  ])('a table has its income by its column or its section: %j', (body) => {
+    const text = readText(importPlan(documentOf(`# 2027年工会工作计划\n${body}`), testId))
+    expect(moneyOf(text)).toEqual({ rows: [], costs: [6000], income: [5000, 8000], dashed: [] })
   })
 
   test('the parts of a total are its costs', () => {

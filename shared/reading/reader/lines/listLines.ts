@@ -9,6 +9,7 @@ import type { NewBlock } from '../items/monthRun.ts'
 import { labelledTime } from '../items/records.ts'
 import { headerColumns, spacedColumns } from '../phrases/columnNames.ts'
 import { festivalIn } from '../phrases/festivals.ts'
+import { frequencyPhrase } from '../phrases/recurrence.ts'
 import { timesIn } from '../phrases/times.ts'
 import { looseMonths } from '../phrases/looseMonths.ts'
 import { topicOf } from '../sums/lines.ts'
@@ -95,6 +96,14 @@ function startsWithOccasion(line: string): boolean {
   return length > 0 && /\p{L}{2}/u.test(line.slice(length)) && !hasNoTasks(line.slice(length))
 }
 
+/** 每月：生日蛋糕券, "Every month - newsletter": a frequency that is set apart from its work, as a month would be. */
+function startsWithFrequency(line: string): boolean {
+  const found = frequencyPhrase(line)
+  return (
+    found?.start === 0 && /^(?:[：:]| ?[-–—] | (?=\p{Script=Han}))\s*\p{L}{2}/u.test(line.slice(found.end))
+  )
+}
+
 /** The 9.10 of 9.10 教师节贺卡. In English it would be an outline's number. */
 export const numericDateOf = (line: string): ReturnType<typeof dateLabel> =>
   /^\d{1,2}\.\d{1,2} +\p{Script=Han}/u.test(line) ? dateLabel(line, new Set(), true) : null
@@ -104,7 +113,7 @@ export function hasDateAndWork(text: string): boolean {
   if (numericDateOf(text)) return true
   const line = text.slice(lineMarkerOf(text).length)
   const [date] = looseMonths(line)
-  if (date === undefined) return startsWithOccasion(line)
+  if (date === undefined) return startsWithOccasion(line) || startsWithFrequency(line)
   if (date.months.length > MAX_TASK_MONTHS || isPeriodLine(line) || labelledTime(line) !== null) return false
   const [before, after] = [line.slice(0, date.start), line.slice(date.end)]
   if (PAST_OR_OFF.test(before) || hasNoTasks(after.replace(/^[\s\p{P}]+/u, ''))) return false
@@ -114,7 +123,8 @@ export function hasDateAndWork(text: string): boolean {
 export function startsWithTime(text: string): boolean {
   const line = text.slice(lineMarkerOf(text).length)
   const [date] = looseMonths(line)
-  return date !== undefined && /^(?:in |during |on )?$/iu.test(line.slice(0, date.start))
+  if (date === undefined) return startsWithFrequency(line)
+  return /^(?:in |during |on )?$/iu.test(line.slice(0, date.start))
 }
 
 const asBlock = (text: string, kind: 'paragraph' | 'monthlyItem' = 'paragraph'): Block => ({

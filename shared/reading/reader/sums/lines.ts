@@ -36,6 +36,7 @@ export type SumLine = {
 const ROW_TOPICS: Partial<Record<LineRow, Topic>> = { cost: 'budget', income: 'income' }
 
 const NAMES_SPENDING = withFlags('i', SPENDING_WORD)
+export const namesSpending = (text: string): boolean => NAMES_SPENDING.test(toSimplified(text))
 const NAMES_MONEY = withFlags('i', MONEY_WORD, SPENDING_WORD)
 /** A longer heading or line describes work, whatever words it has. */
 const maxLabel = (text: string): number => (/\p{Script=Han}/u.test(text) ? 14 : 36)
@@ -175,6 +176,12 @@ class Place {
   }
 }
 
+/** In a typed paragraph that is no row, other sums are only its words. */
+const mayBeCounted = ({ isSpent, shape }: FoundSum): boolean =>
+  shape === 'plain'
+    ? isSpent
+    : shape === 'total' || shape === 'subtotal' || shape === 'overall' || shape === 'part'
+
 /** `blocks` are without struck words, and without those that a merge left twice. */
 function findLines(plan: Outline, blocks: readonly Block[], currency: string): SumLine[] {
   const sections = new Map(plan.sections.map((one) => [one.block, one]))
@@ -184,10 +191,11 @@ function findLines(plan: Outline, blocks: readonly Block[], currency: string): S
   for (let at = 0, block = blocks[0]; block !== undefined; block = blocks[++at]) {
     const isRow = block.kind === 'cell' || hasCells(block)
     const row = isRow ? undefined : lineRowOf(block)
-    const isDecided = row !== undefined
+    const isDecided = row !== undefined && row !== 'none'
     const written = isRow ? [] : isDecided ? rowSums(block) : lineSums(block)
     const mayBeBare = written.length === 0 && !isRow && !isDecided && place.isBudget
-    const own = mayBeBare ? bareSum(block, place.unit, currency) : written
+    const found = mayBeBare ? bareSum(block, place.unit, currency) : written
+    const own = row === 'none' && place.topic === 'none' && !block.marks ? found.filter(mayBeCounted) : found
     const section = block.kind === 'heading' ? sections.get(block.id) : undefined
     if (section)
       place.enterSection(section, block, isRow || own.some(({ shape }) => !mayBeBare || shape !== 'unclear'))

@@ -5,6 +5,7 @@ import type { SumRole } from '#shared/plan/decisions/decision.ts'
 import { decidedBlocks, decisionOn, type Decisions } from '#shared/plan/decisions/decisions.ts'
 import { decidedRole, reasonToAsk, refOfSum, rowState } from '#shared/plan/decisions/parts.ts'
 import type { Amount, Goal, Period, Plan } from '#shared/plan/plan.ts'
+import { lineRowOf } from '#shared/plan/blocks/row.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { hasOwnField, type Reading } from '../fields/spans.ts'
 import { markerLength } from '../items/proseTask.ts'
@@ -14,6 +15,7 @@ import { toSimplified } from '../text/toSimplified.ts'
 import { balanceLabelOf } from './balanceLabels.ts'
 import type { Claims } from './claims.ts'
 import { costOf } from './entryCost.ts'
+import { sumShapeOf } from './found.ts'
 import { isNameAndPrice, type SumLine } from './lines.ts'
 import { paymentsIn } from './rates.ts'
 import { timesPaid } from './repeats.ts'
@@ -140,7 +142,6 @@ function proposeInRow(
   if (goal && line.row === 'goal') return leftOut('target')
   if (shape === 'part') return SUBTOTAL
   const isPrice = (shape === 'plain' || shape === 'rate') && amount.per === undefined
-  if (line.row === 'income' && (shape === 'total' || shape === 'subtotal')) return leftOut('income')
   if (shape === 'income' || (line.row === 'income' && (isPrice || shape === 'unclear'))) return INCOME
   if (isPrice && (row || line.row === 'cost')) return COUNTED
   return row ? leftOut(shape) : undefined
@@ -196,7 +197,16 @@ export function openAccounts(
       const written =
         sum.amount.unit === '' && currency !== '' ? { ...sum.amount, unit: currency } : sum.amount
       const amount = line.row ? paidInAll(written, row, plan) : written
-      const byRow = line.row && (row || entries.length === 0) && proposeInRow(found, line, amount, row, goal)
+      const isIncome =
+        entries.length === 0 && line.blocks.some((one) => one.id === sum.block && lineRowOf(one) === 'income')
+      // The income is added up from its lines, so its own total needs no answer.
+      const totalsIncome =
+        isIncome && [found.shape, sumShapeOf(sum.title)].some((one) => one === 'total' || one === 'subtotal')
+      const byRow = totalsIncome
+        ? leftOut('income')
+        : isIncome && line.isRow
+          ? INCOME
+          : line.row && (row || entries.length === 0) && proposeInRow(found, line, amount, row, goal)
       const { role, reason } = asked ? leftOut(asked) : byRow || proposalFor(found, line, entries[0], goal)
       return {
         found,
@@ -214,6 +224,7 @@ export function openAccounts(
         isAsked: asked !== undefined,
         isDecided:
           decided !== undefined ||
+          totalsIncome ||
           (goal !== undefined &&
             reason === 'target' &&
             (line.row === 'goal' || isAuthored(goal, line, decisions))),

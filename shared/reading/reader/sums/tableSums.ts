@@ -75,6 +75,7 @@ function columnsOf(
       isBudget &&
       (NAMES_TOTAL.test(name) || NAMES_PRICE.test(name) || ['income', 'past'].includes(sumShapeOf(name)))
     if ((isNamed || mayBe || columnRoleOf(name) === 'amount') && !NAMES_OTHER.test(name)) return true
+    if (mostly(at, ({ block }) => block.row === 'income')) return true
     return mostly(
       at,
       (cell) =>
