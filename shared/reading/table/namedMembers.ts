@@ -6,7 +6,7 @@ import type { Span } from '../reader/text.ts'
 /** `words` are the name as the line has it: 老左, Mr Tull. */
 export type NamedMember = { name: string; words: string }
 
-/** The members' names. `author` is the one who is typing, whom 我 and "me" mean. */
+/** The members' names. `author` is the one who types or has signed the plan, whom 我, "I" and "me" mean. */
 export type Roster = { people: readonly string[]; author?: string }
 
 const TITLES = ['老师', '老師', '主席', '主任', '师傅', '師傅', '姐', '大姐', '哥']
@@ -78,7 +78,7 @@ export function namedMembers(text: string, { people, author }: Roster): NamedMem
   const isTaken = (span: Span): boolean =>
     found.some((one) => one.start < span.end && span.start < one.end) ||
     (date !== undefined && date.start <= span.start && span.end <= date.end)
-  const own = author === undefined ? [] : ['我', 'me'].map((form) => [form, author] as const)
+  const own = author === undefined ? [] : ['我', 'me', 'i'].map((form) => [form, author] as const)
   for (const [form, name] of lower.length === text.length ? [...formsOf(people), ...own] : [])
     for (let start = lower.indexOf(form); start >= 0; start = lower.indexOf(form, start + 1)) {
       const span = { start, end: start + form.length }

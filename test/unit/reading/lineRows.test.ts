@@ -45,6 +45,8 @@ describe('[R21] position', () => {
     ['May: Plant sale. Priya and Dev. Bring pots.', [[5]]],
     ['4月：春游。自带午餐。', [[4]]],
     ['4月：春游；棋赛', [[4], [4]]],
+    ['3月份植树¶4月份先不安排¶5月份棋赛', [[3], [5]]],
+    ['May: Fair. Prizes £50; tickets should bring in £200.', [[5]]],
     ['3月¶植树¶9月¶体检¶每月：生日蛋糕券', [[3], [9], []]],
     ['11月¶体检¶12月¶联欢¶城北小学工会¶2027年1月8日', [[11], [12]]],
     ['一、主要措施¶4月组织健步走，7月开展高温慰问。', [[4], [7]]],
@@ -60,6 +62,16 @@ describe('[R21] position', () => {
   test('keeps a short line with a sum among the costs, although headings have no numbers', () => {
     const text = imported('¶活动安排¶3月：植树¶¶经费预算¶树苗 900¶¶体检补贴一万五千元¶报刊 600')
     expect(moneyOf(text).costs).toEqual([900, 15000, 600])
+  })
+
+  test('makes a task of a numbered title above its fields', () => {
+    const { monthly } = imported(
+      '一、工作项目¶（一）亲子讲座¶时间：三月；负责人：王芳；经费：1200元¶（二）园游会¶时间：四月；经费：600元',
+    ).plan
+    expect(monthly.map(({ title, months, amount }) => [title, months, amount?.value])).toEqual([
+      ['亲子讲座', [3], 1200],
+      ['园游会', [4], 600],
+    ])
   })
 
   test('leaves the rows and sums of a text that was stored without it', () => {
@@ -86,6 +98,8 @@ describe('[R22] the money of a task', () => {
     ['Regatta, entry 85 and minibus 190', 275],
     ['在301会议室开会', null],
     ['宣传12351热线', null],
+    ['Put up the lights on the green (£300)', 300],
+    ['Paint the pump and the old railings £220 Dev', 220],
     ['Train 30 stewards', null],
   ])('%s costs %s', (line, cost) => {
     const month = /\p{Script=Han}/u.test(line) ? '6月' : 'June'
@@ -159,6 +173,13 @@ describe('[R22] the lines of a budget', () => {
     expect(moneyOf(text)).toEqual({ rows: [], costs: [6000], income: [5000, 8000], dashed: [] })
   })
 
+  test('a list of prices after the tasks is a budget under any heading', () => {
+    const text = imported(
+      'May: Fair¶June: Quiz¶¶Odds and ends¶Hardship fund £500¶Stamps £40¶Cash in the bank £900',
+    )
+    expect(moneyOf(text)).toEqual({ rows: [null, null], costs: [500, 40], income: [], dashed: [900] })
+  })
+
   test('the parts of a total are its costs', () => {
     expect(
       moneyOf(imported('一、经费预算¶经费共6万，其中体检20800，教工之家1.2万，慰问27200')).costs,
@@ -189,6 +210,13 @@ describe('[R17] a member whom a line names', () => {
   ])('owns %s: %j', (line, owners) => {
     const month = /\p{Script=Han}/u.test(line) ? '6月' : 'June'
     expect(imported(`${month}¶${line}`).plan.monthly.map((one) => one.owners)).toEqual([owners])
+  })
+
+  test('is the one who signed the plan, if its line says 我', () => {
+    expect(imported('3月份植树，我去联系¶4月份春游¶¶王芳').plan.monthly.map(({ owners }) => owners)).toEqual([
+      ['王芳'],
+      [],
+    ])
   })
 
   test('is nobody if a short name fits two members, or is the line’s month', () => {

@@ -1,6 +1,6 @@
 /** Decides by its place what each arriving line is: a goal among aims, a task if it has a time, a cost or an income in a budget. */
 import type { LineRow } from '#shared/plan/blocks/row.ts'
-import { isFieldLine } from '#shared/plan/fields/fields.ts'
+import { fieldsIn, isFieldLine } from '#shared/plan/fields/fields.ts'
 import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { type NewBlock, undatedItem } from '../items/monthRun.ts'
 import { isTitle } from '../front/sections.ts'
@@ -54,6 +54,13 @@ function asTask(block: NewBlock): NewBlock {
     : task
 }
 
+/** 一、亲子讲座 above 时间：三月；负责人：王芳: a task that is numbered like a heading. */
+function isRecordTitle({ text }: NewBlock, next: NewBlock | undefined): boolean {
+  const names =
+    next?.kind === 'paragraph' && isFieldLine(next.text) ? fieldsIn(next.text).map(({ name }) => name) : []
+  return isListLine(text) && names.includes('due') && names.length > 1
+}
+
 const MIN_DATED_LINES = 3
 
 /** Whether each line is in a schedule, where its date may stand anywhere. The plan has several dated lines, and its section another. */
@@ -70,11 +77,29 @@ function scheduleLines(blocks: readonly NewBlock[], dated: readonly boolean[]): 
   })
 }
 
+/** Whether each line is in a list of prices, which is a budget under any heading. One of its lines is surely a cost. */
+function priceLists(
+  blocks: readonly NewBlock[],
+  mayBeCost: (block: NewBlock, at: number) => boolean,
+): boolean[] {
+  const lines = blocks.map((block, at) => ({
+    block,
+    hasSum: mayBeCost(block, at) && isPricedLine(block.text, true),
+  }))
+  return splitRuns(lines, (next, last) => next.hasSum && last.hasSum && !hasBlankAbove(next.block)).flatMap(
+    (run) => {
+      const isList = run.length > 1 && run.some(({ block }) => isPricedLine(block.text))
+      return run.map(() => isList)
+    },
+  )
+}
+
 export const decideRows: DecideRows = (classified, isFixed) => {
   const blocks = releaseFollowers(joinSentences(classified))
   const isFree = (block: NewBlock, at: number): boolean =>
     (block.kind === 'paragraph' || block.kind === 'goal') &&
     !isFixed(block) &&
+    block.row === undefined &&
     (startsLine(block) || (blocks[at - 1]?.level ?? 0) > 1) &&
     blocks[at + 1]?.lead !== '' &&
     isListLine(block.text) &&
@@ -82,6 +107,7 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     !isTitle(block.text)
   const dated = blocks.map((block, at) => isFree(block, at) && hasDateAndWork(block.text))
   const isInSchedule = scheduleLines(blocks, dated)
+  const isInPrices = priceLists(blocks, (block, at) => isFree(block, at) && !dated[at])
   let [list, section] = ['other', 'other'] as [ListOf, ListOf]
   let [hasLines, hasTasks, hasColumns] = [false, false, false]
   return blocks.map((block, at): NewBlock => {
@@ -98,6 +124,8 @@ export const decideRows: DecideRows = (classified, isFixed) => {
       isPricedLine(text, true)
     )
       return { kind: 'paragraph', lead: block.lead, text, row: 'cost' }
+    if (isHeading && (level ?? 0) > 1 && list === 'other' && isRecordTitle(block, blocks[at + 1]))
+      return asTask(block)
     const label = isHeading || kind === 'paragraph' ? labelOf(block) : undefined
     if (isHeading && (level ?? 0) <= 1) section = label ?? 'other'
     if (isHeading || label) {
@@ -122,7 +150,7 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     }
     const isCost = list === 'costs' || (list === 'other' && hasTasks && !isAim(text))
     // The classifier takes any line with a figure for a goal.
-    if (kind === 'goal' && isCost && isPricedLine(text, list === 'costs'))
+    if (kind === 'goal' && isCost && (isInPrices[at] || isPricedLine(text, list === 'costs')))
       return { kind: 'paragraph', lead: block.lead, text: (block.number ?? '') + text, row: 'cost' }
     if (kind === 'goal') return list === 'aims' || isListLine(text) ? asGoal(block) : block
     hasTasks ||= text === TABLE
@@ -131,6 +159,6 @@ export const decideRows: DecideRows = (classified, isFixed) => {
       return asGoal(block)
     if (list === 'income' || list === 'costs')
       return isPricedLine(text, true) ? decided(block, list === 'costs' ? 'cost' : list) : block
-    return hasTasks && isPricedLine(text) ? decided(block, 'cost') : block
+    return hasTasks && (isInPrices[at] || isPricedLine(text)) ? decided(block, 'cost') : block
   })
 }

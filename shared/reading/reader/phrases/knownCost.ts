@@ -162,7 +162,8 @@ export function isBarePrice(lead: string, sum: string, after: string): boolean {
 
 /** A price's own name has at most so many characters, or English words. A longer one is a sentence about the sum. */
 const MAX_NAME = { characters: 8, words: 4 }
-const AFTER_OWN_PRICE = /^(?:块|ish|左右|吧|算| (?:and|plus|or so|i think|max|all in)\b| \p{Script=Han})/iu
+const AFTER_OWN_PRICE =
+  /^(?:块|ish|左右|吧|算| (?:and|plus|or so|[Ii] think|max|all in|(?:ex|in)cl\w*)\b| [\p{Script=Han}\p{Lu}])/u
 const NAME_END = /[，;。:(]|,(?!\d)|\.\s|\s[-–—>/]\s|——|(?<=\p{Script=Han}) +(?=\p{L})/u
 
 /**
@@ -178,11 +179,14 @@ export function isUngoverned(lead: string, sum: string, after: string): boolean 
     .replace(/(?:共计?|大概|预计)?[\s\p{P}]*$/u, '')
     .trim()
   if (THRESHOLD.test(sum) || SEEKS_MONEY.test(isAlone ? lead : clause) || /^退/u.test(name)) return false
-  if (NAMES_MONEY.test(name) && !/[门车]票$/u.test(name)) return false
+  // Only the end of a name says what its sum is.
+  const head = /\p{Script=Han}{1,4}$|(?:\S+ )?\S+$/u.exec(name.slice(-40))?.[0] ?? ''
+  if (NAMES_MONEY.test(head) && !/[门车]票$/u.test(name)) return false
   if (!KNOWN_AFTER.test(after) && !AFTER_OWN_PRICE.test(after)) return false
   if (isAlone) return true
   if (/\p{Script=Han}/u.test(name)) return /\s$/u.test(clause) || name.length <= MAX_NAME.characters
-  return !TAKES_OBJECT.test(name) && name.split(' ').length <= MAX_NAME.words
+  // The line's first clause is the task itself.
+  return !TAKES_OBJECT.test(name) && (clause === lead || name.split(' ').length <= MAX_NAME.words)
 }
 
 /** Whether the words say that money is sought or taken in. */
