@@ -4,23 +4,25 @@ import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import type { Sum } from '#shared/plan/plan.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import { blocksOfText, documentOf } from '#shared/reading/inputs/textToBlocks.ts'
+import type { DecideRows } from '#shared/reading/reader/lines.ts'
 import { applyToText } from '#shared/writing/change/change.ts'
 import type { CostRef, EntryRef, Operation } from '#shared/writing/operations.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText, write } from '#shared/writing/write.ts'
 import { testId } from './ids.ts'
 
-/** Of plain text or Markdown, which can have a table. */
-export const textOf = (source: string): ReadText => readText(blocksOfText(documentOf(source), testId))
+/** Of plain text or Markdown, which can have a table. Without `decide`, its lines are those of an older draft. */
+export const textOf = (source: string, decide?: DecideRows): ReadText =>
+  readText(blocksOfText(documentOf(source), testId, decide))
 
 /** A table in Markdown, from rows whose cells have bars between them. */
 export const tableOf = (header: string, ...rows: string[]): string =>
   ['', ...[header, header.replace(/[^|]+/gu, '---'), ...rows].map((row) => `|${row}|`), ''].join('\n')
 
 /** A plan for 2027 with this body. Bullets make a real list. A ¶ is a line break in a cell, and a cell with ^ is merged with the one above it. */
-export function planOf(body: string): ReadText {
+export function planOf(body: string, decide?: DecideRows): ReadText {
   const title = /\p{Script=Han}/u.test(body) ? '2027年工会工作计划' : 'Work plan 2027'
-  const { front, blocks } = textOf(`# ${title}\n${body}`)
+  const { front, blocks } = textOf(`# ${title}\n${body}`, decide)
   const merged = blocks.flatMap((block, at): Block | Block[] => {
     const { cell, text } = block
     if (text.startsWith('• ')) {

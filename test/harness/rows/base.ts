@@ -11,6 +11,7 @@ import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { readText } from '#shared/writing/write.ts'
 import { fork } from '../merge/replicas.ts'
 import { Writer as Random } from '../merge/words.ts'
+import { decideRows } from '#shared/reading/reader/lines.ts'
 import { planOf, textOf, written } from '../operations.ts'
 import { GENERATED } from './plans.ts'
 import { type Name, namesIn, type View, viewOf } from './view.ts'
@@ -41,9 +42,12 @@ export function baseOf({ front, blocks }: Text): Base {
   return { doc, text, names, view: viewOf(text, names), read }
 }
 
+/** Half of the plans are as an import makes them, and the others as older drafts are. */
+const deciderOf = (variant: number) => (variant % 4 < 2 ? decideRows : undefined)
+
 /** In half of the generated plans, the open sums were dismissed before the members parted. */
 function generatedBase(generate: (random: Random) => string, variant: number): Base {
-  const base = baseOf(planOf(generate(new Random(variant))))
+  const base = baseOf(planOf(generate(new Random(variant)), deciderOf(variant)))
   const sums = [...base.view.values()].flatMap(({ sum }) => sum ?? [])
   if (sums.length === 0 || variant % 2 === 1) return base
   return baseOf(written(base.text, ...sums.map((sum) => ({ type: 'sum', sum, as: 'leftOut' }) as const)))
@@ -79,7 +83,7 @@ export function anyBase(layout: string, random: Random): Base {
       bases.get(key) ??
       (generate
         ? generatedBase(generate, variant)
-        : baseOf(textOf(readFileSync(FILES[variant - 1] ?? '', 'utf8'))))
+        : baseOf(textOf(readFileSync(FILES[variant - 1] ?? '', 'utf8'), deciderOf(variant))))
     bases.set(key, base)
     if (base.names.length >= 2) return base
   }
