@@ -3,7 +3,6 @@ import type { Block, Front } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Amount, LeftOutSum, Plan, Sum } from '#shared/plan/plan.ts'
 import type { BudgetEntry } from '#shared/reading/budget/total.ts'
-import type { Span } from '#shared/reading/reader/text.ts'
 import type { TaskRow } from '#shared/reading/table/table.ts'
 import type { Change } from '#shared/writing/change/change.ts'
 import type { EntryRef, Operation } from '#shared/writing/operations.ts'
@@ -22,8 +21,7 @@ export type QuestionPlace = {
   row: string | null
 }
 
-/** `figure` is where the sum stands in `quote`. */
-export type SumPlace = QuestionPlace & { sum: Sum; figure: Span }
+export type SumPlace = QuestionPlace & { sum: Sum }
 export type EntryPlace = QuestionPlace & { entry: BudgetEntry; ref: EntryRef }
 
 export const entryPlace = ({ key, entry, block, kind, index }: TaskRow): EntryPlace => ({
@@ -60,6 +58,12 @@ export type Question =
   | (EntryPlace & { kind: 'doubt'; choices: EntryQuestion | null })
 
 export type QuestionOf<Kind extends Question['kind']> = Extract<Question, { kind: Kind }>
+
+/** A sum that no row shows is asked about only by its chip in the text. */
+export const isAskedInTable = ({ kind, row }: Question): boolean => kind !== 'sum' || row !== null
+
+/** Check and the last look lead to the text for these: each sum has its chip there, and the budget its switch. */
+export const isAnsweredInText = ({ kind }: Question): boolean => kind === 'sum' || kind === 'combination'
 
 /** One undo step. It is a `change` where no operation covers it. `words` are those that it writes. */
 export type QuestionAnswer = {

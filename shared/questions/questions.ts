@@ -4,7 +4,7 @@ import { type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
 import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { combinationQuestions } from './combination.ts'
 import { doubtAnswers, doubtQuestions } from './doubt.ts'
-import type { QuestionAnswer, Question, ReadPlan } from './question.ts'
+import { isAskedInTable, type QuestionAnswer, type Question, type ReadPlan } from './question.ts'
 import { sumAnswers, sumQuestions } from './sum.ts'
 import { inOrder } from './sumPlaces.ts'
 import { workAnswers, workQuestions } from './work.ts'
@@ -43,4 +43,4 @@ export function answersTo(question: Question, text: ReadText): QuestionAnswer[] 
 }
 
 /** Whether an import should open the table. */
-export const needsReview = (text: ReadPlan): boolean => openQuestions(text).length > 0
+export const needsReview = (text: ReadPlan): boolean => openQuestions(text).some(isAskedInTable)

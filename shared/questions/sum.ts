@@ -3,8 +3,8 @@ import type { LeftOutSum, Sum } from '#shared/plan/plan.ts'
 import { isDoubtful } from '#shared/reading/reader/entries.ts'
 import { mayBeForeign } from '#shared/reading/reader/sums.ts'
 import type { TaskRow, TaskTable } from '#shared/reading/table/table.ts'
-import { entryPlace, type QuestionAnswer, type QuestionOf, type ReadPlan, type SumPlace } from './question.ts'
-import { inOrder, tableLineKey, placeSums } from './sumPlaces.ts'
+import { entryPlace, type QuestionAnswer, type QuestionOf, type ReadPlan } from './question.ts'
+import { tableLineKey, placeSums } from './sumPlaces.ts'
 
 /** The row whose budget each sum would be. The sum is in the row's block or table row, or in a line below. */
 function rowsOfBudgets(
@@ -68,14 +68,4 @@ export function sumAnswers({ budgetOf: entry, doubt }: QuestionOf<'sum'>): Quest
     words: budget,
     operation: { type: 'set', entry, changes: { budget } },
   }))
-}
-
-/** The sums that need no answer and are not counted: subtotals, and those that a member left out. */
-export function settledSums(text: ReadPlan, table: TaskTable): SumPlace[] {
-  const { leftOut = [], subtotals = [] } = text.plan.budget ?? {}
-  const sums: Sum[] = [
-    ...leftOut.filter(({ isDecided }) => isDecided),
-    ...subtotals.filter(({ parts }) => !parts),
-  ]
-  return inOrder(placeSums(sums, text, table), text)
 }

@@ -1,4 +1,4 @@
-/** Where the table shows a sum: in the row that has its words, or else in the list, with the words around it. */
+/** Where a sum stands: the table's row that has its words, if any, and the words around it. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Sum } from '#shared/plan/plan.ts'
@@ -28,7 +28,7 @@ const clausesIn = memoizeWeak(({ text }: LiveBlock) => ({
 }))
 
 /** The sentence around a sum, or its clause if the sentence is long or has other figures. */
-function wordsAround(block: LiveBlock, sum: Sum): { start: number; words: string } {
+function wordsAround(block: LiveBlock, sum: Sum): string {
   const { text, offsets } = block
   const own = spanOf({ ...sum, start: offsets?.indexOf(sum.start) ?? sum.start })
   const around = (at: 'sentence' | 'comma'): Span => {
@@ -43,19 +43,15 @@ function wordsAround(block: LiveBlock, sum: Sum): { start: number; words: string
   const rest = text.slice(sentence.start, own.start) + text.slice(own.end, sentence.end)
   const isOwn = sentence.end - sentence.start <= MAX_SENTENCE && !/\d/u.test(rest)
   const { start, end } = isOwn ? sentence : around('comma')
-  return { start: offsets?.[start] ?? start, words: text.slice(start, end) }
+  return text.slice(start, end)
 }
 
-function shownWords(block: LiveBlock | undefined, sum: Sum): Pick<SumPlace, 'quote' | 'figure'> {
-  const { start, title, quote } = sum
+function shownWords(block: LiveBlock | undefined, sum: Sum): string {
+  const { title, quote } = sum
   const around = block && wordsAround(block, sum)
-  const clause = around?.words.includes(quote) ? around.words : quote
-  const hasWords = /\p{L}/u.test(clause.replace(quote, ''))
+  const clause = around?.includes(quote) ? around : quote
   // A table's row has the title in another cell.
-  const shown = hasWords ? clause : `${title} ${clause}`.trim()
-  const offset = hasWords && around ? start - around.start : -1
-  const at = offset >= 0 && shown.startsWith(quote, offset) ? offset : shown.lastIndexOf(quote)
-  return { quote: shown, figure: { start: at, end: at + quote.length } }
+  return /\p{L}/u.test(clause.replace(quote, '')) ? clause : `${title} ${clause}`.trim()
 }
 
 export function placeSums<T extends Sum>(
@@ -79,7 +75,7 @@ export function placeSums<T extends Sum>(
     const isCell = live.get(block)?.cell !== undefined
     const own = isCell ? inLine.filter((one) => one.block === block) : inLine
     const row = overlapping(own, spanOf(sum))[0] ?? (isCell ? inLine[0] : undefined)
-    return { block, start, ...shownWords(live.get(block), sum), row: row?.key ?? null, sum }
+    return { block, start, quote: shownWords(live.get(block), sum), row: row?.key ?? null, sum }
   })
 }
 

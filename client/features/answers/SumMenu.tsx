@@ -5,6 +5,8 @@ import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { MenuItem, MenuRadioGroup, MenuSeparator } from '../../ui/Menu.tsx'
 import { sumText } from '../fieldEditor/readingText.ts'
+import { askedIn } from '../table/review/asked.ts'
+import { questionPrompt } from '../table/review/questionPrompt.ts'
 import { AnswerMenu, type AnswerProps } from './AnswerMenu.tsx'
 import { giveAnswer, type Unanswered } from './giveAnswer.ts'
 import { answerWords } from './messages.ts'
@@ -64,12 +66,17 @@ export function SumMenu({ sum, ...props }: Props): ReactNode {
       )
     )
   }
+  const question = askedIn(typed).find(
+    ({ kind, block, start }) => kind === 'sum' && block === shown.sum.block && start === shown.sum.start,
+  )
+  const reason = question && questionPrompt(question)
   const rarer = group(['stated', 'subtotal'])
   return (
     <AnswerMenu {...props} label={label} unanswered={typed.isWordsOnly ? 'notSuggestible' : unanswered}>
       <p className="menu-label" aria-hidden>
         {label}
       </p>
+      {reason && <p className="menu-label menu-hint">{reason}</p>}
       {group(['cost', 'income'])}
       <MenuItem onClick={() => setStep('total')}>{words.enterTotal}</MenuItem>
       {group(['leftOut'])}

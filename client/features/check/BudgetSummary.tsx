@@ -13,7 +13,7 @@ type Props = { plan: Plan; questions: readonly Question[]; onGo: (block: BlockId
 export default function BudgetSummary({ plan, questions, onGo }: Props): ReactNode {
   const budget = useMemo(() => totalBudget(plan), [plan])
   const [total, ...lines] = moneySummaryLines(plan, useLanguage(), budget)
-  // A sum that the table asks about is listed above already.
+  // A sum that is asked about is listed above already.
   const isUndecided = questions.some(({ kind }) => kind === 'combination')
   const asked = new Set([...questions, ...(isUndecided ? (plan.costs ?? []) : [])].map(({ block }) => block))
   const notes = budget.notes.map(({ block }, index) => ({ block, line: lines[index] }))

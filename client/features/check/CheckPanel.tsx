@@ -3,6 +3,7 @@ import { useMemo, useRef, useSyncExternalStore } from 'react'
 import type { Finding } from '#shared/plan/check/check.ts'
 import type { BlockId, UserId } from '#shared/plan/ids.ts'
 import { listPlaces, placesToCheck } from '#shared/questions/placesToCheck.ts'
+import { isAnsweredInText } from '#shared/questions/question.ts'
 import { QUESTION_WORDS } from '#shared/questions/words.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { conflictWords } from '../conflicts/messages/conflicts.ts'
@@ -44,7 +45,7 @@ type CheckPanelProps = {
   onGoToTable: (target: TableTarget) => void
 }
 
-/** 检查: overspending, the task table's questions, and the other findings by kind with their quick fixes. */
+/** 检查: overspending, the open questions, and the other findings by kind with their quick fixes. */
 export function CheckPanel(props: CheckPanelProps) {
   const { typed, editor, editable, session, user, onGo, onGoToTable } = props
   const words = useMessages(findingWords)
@@ -100,7 +101,7 @@ export function CheckPanel(props: CheckPanelProps) {
       <QuestionList
         questions={questions}
         onGo={(question) =>
-          question.kind === 'combination' ? onGo(question.block) : onGoToTable({ kind: 'question', question })
+          isAnsweredInText(question) ? onGo(question.block) : onGoToTable({ kind: 'question', question })
         }
       />
       {[...Map.groupBy(findings, ({ kind }) => kind)].map(([kind, found]) => (

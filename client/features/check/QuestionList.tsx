@@ -12,7 +12,7 @@ type Props = { questions: readonly Question[]; onGo: (question: Question) => voi
 /** A longer list starts collapsed, so that the other findings stay in view. */
 const MAX_EXPANDED = 8
 
-/** The task table's open questions. Each leads to the place where it is answered. */
+/** The open questions. Each leads to the place where it is answered. */
 export function QuestionList({ questions, onGo }: Props) {
   const words = useMessages(questionWords)
   const { asks } = useMessages(QUESTION_WORDS)
@@ -24,7 +24,7 @@ export function QuestionList({ questions, onGo }: Props) {
   if (questions.length === 0) return null
   return (
     <details className="check-group" open={!startsClosed && questions.length <= MAX_EXPANDED}>
-      <summary>{words.inTable(questions.length)}</summary>
+      <summary>{words.count(questions.length)}</summary>
       <ul className="list check-list">
         {shown.map((question, index) => (
           <li key={`${question.block} ${index}`}>

@@ -138,7 +138,7 @@ export default function LastLookList(props: LastLookProps) {
             </LastLookRow>
           ))}
         <ContradictionRow {...{ contradictions, editor, onGo, edit }} />
-        <WorkRows {...{ questions, unowned, onTable }} />
+        <WorkRows {...{ questions, unowned, onTable, onGo }} />
         {internal.length > 0 && (
           <LastLookRow tone="warn" action={open(words.show, 'comments')}>
             {words.internal(internal.length)}

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { TextReview } from '#shared/documents/lastLook/lastLook.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { Question } from '#shared/questions/question.ts'
+import { isAnsweredInText, type Question } from '#shared/questions/question.ts'
 import { QUESTION_WORDS } from '#shared/questions/words.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { type TableTarget, tableTarget } from '../check/tableTarget.ts'
@@ -9,12 +9,12 @@ import { sumText } from '../fieldEditor/readingText.ts'
 import { lastLookWords } from './messages.ts'
 import { lastLookExcerpt, LastLookRow } from './LastLookRow.tsx'
 
-type Leads = { onTable: () => void }
+type Leads = { onTable: () => void; onGo: (block: BlockId) => void }
 
 const NAMED_ROWS = 3
 
 /** None of these blocks the vote. */
-function TableRow({ target, text, onTable }: Leads & { target: TableTarget; text: string }): ReactNode {
+function TableRow({ target, text, onTable }: Pick<Leads, 'onTable'> & { target: TableTarget; text: string }): ReactNode {
   const { toTable } = useMessages(lastLookWords)
   const run = (): void => {
     onTable()
@@ -30,32 +30,30 @@ function TableRow({ target, text, onTable }: Leads & { target: TableTarget; text
 type KindsProps = Leads & Pick<TextReview, 'questions'> & { kinds: readonly Question['kind'][] }
 
 /** One line for each kind of question. It leads to the first of them. */
-function QuestionRows({ kinds, questions, onTable }: KindsProps): ReactNode {
+function QuestionRows({ kinds, questions, onTable, onGo }: KindsProps): ReactNode {
   const words = useMessages(lastLookWords)
   return kinds.map((kind) => {
     const own = questions.filter((one) => one.kind === kind)
     const [question] = own
-    return (
-      question && (
-        <TableRow
-          key={kind}
-          target={{ kind: 'question', question }}
-          text={words.questions[kind](own.length, lastLookExcerpt(question.quote))}
-          onTable={onTable}
-        />
-      )
+    if (question === undefined) return null
+    const text = words.questions[kind](own.length, lastLookExcerpt(question.quote))
+    return isAnsweredInText(question) ? (
+      <LastLookRow key={kind} tone="warn" action={{ name: words.decide, run: () => onGo(question.block) }}>
+        {text}
+      </LastLookRow>
+    ) : (
+      <TableRow key={kind} target={{ kind: 'question', question }} {...{ text, onTable }} />
     )
   })
 }
 
 type MoneyProps = Leads &
-  Pick<TextReview, 'overspending' | 'twoTotals' | 'questions'> & { onGo: (block: BlockId) => void }
+  Pick<TextReview, 'overspending' | 'twoTotals' | 'questions'>
 
 /** Overspending, and what the total still depends on. */
 export function MoneyRows({ overspending, twoTotals, questions, onTable, onGo }: MoneyProps): ReactNode {
   const words = useMessages(lastLookWords)
   const { overspent } = useMessages(QUESTION_WORDS)
-  const combination = questions.find(({ kind }) => kind === 'combination')
   return (
     <>
       {twoTotals && (
@@ -70,12 +68,7 @@ export function MoneyRows({ overspending, twoTotals, questions, onTable, onGo }:
           onTable={onTable}
         />
       )}
-      {combination && (
-        <LastLookRow tone="warn" action={{ name: words.decide, run: () => onGo(combination.block) }}>
-          {words.questions.combination(1, '')}
-        </LastLookRow>
-      )}
-      <QuestionRows kinds={['wrong-total', 'sum']} {...{ questions, onTable }} />
+      <QuestionRows kinds={['combination', 'wrong-total', 'sum']} {...{ questions, onTable, onGo }} />
     </>
   )
 }
@@ -85,13 +78,14 @@ export function WorkRows({
   questions,
   unowned,
   onTable,
+  onGo,
 }: Leads & Pick<TextReview, 'questions' | 'unowned'>): ReactNode {
   const words = useMessages(lastLookWords)
   const [first] = unowned
   const titles = unowned.slice(0, NAMED_ROWS).map(({ cells }) => lastLookExcerpt(cells.title))
   return (
     <>
-      <QuestionRows kinds={['doubt', 'work']} {...{ questions, onTable }} />
+      <QuestionRows kinds={['doubt', 'work']} {...{ questions, onTable, onGo }} />
       {first && (
         <TableRow
           target={{ kind: 'cell', block: first.block, quote: first.entry.quote, column: 'owners' }}

@@ -12,7 +12,7 @@ import type { GridContext } from './gridContext.ts'
 import { lineAt, gridLinesOf } from './lines.ts'
 import { tableWords } from './messages.ts'
 import { moneyWords } from './moneyMessages.ts'
-import type { Questions } from './review/useQuestions.tsx'
+import type { Questions } from './review/useQuestions.ts'
 import { taskTableOfState } from './rows.ts'
 
 type Props = { grid: GridContext; questions: Questions; onGo: (block: BlockId) => void }
@@ -40,8 +40,7 @@ export function OpenCount({ grid, questions, onGo }: Props): ReactNode {
   const sums = uncountedSums(grid.typed.plan)
   const findUncounted = (): void => {
     if (sums[0] === undefined) findNext(grid, leftOut, 'budget')
-    // A frozen plan has no list of the undecided sums, so its count leads to the text.
-    else if (!questions.goToSums(sums)) onGo(sums[0].block)
+    else onGo(sums[0].block)
   }
   const [first, ...others] = [
     { count: questions.count, label: asking.count, go: () => questions.goTo({ kind: 'next' }) },

@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import { useEffect, useMemo, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Grouping } from '#shared/reading/table/groups.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
@@ -24,7 +24,8 @@ import { tableWords } from './messages.ts'
 import { NoTotalNote } from './NoTotalNote.tsx'
 import { OpenCount } from './OpenCount.tsx'
 import { PlanPeriod } from './PlanPeriod.tsx'
-import { useQuestions } from './review/useQuestions.tsx'
+import { useQuestions } from './review/useQuestions.ts'
+import { WrongTotalNotes } from './review/WrongTotalNotes.tsx'
 import { type FrontAndBlocks, useRowChanges } from './rowChanges.ts'
 import { useOwnerOffers } from './ownerOffers/useOwnerOffers.ts'
 import { mergeNotes, useOpenComments, useRowNotes } from './rowNotes.ts'
@@ -103,7 +104,8 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
   const grid: GridContext = { ...shared, columns, cells, notices }
 
   const offers = useOwnerOffers(grid)
-  const questions = useQuestions(grid, isFrozen, onGo)
+  const root = useRef<HTMLDivElement>(null)
+  const questions = useQuestions(grid, root, isFrozen, onGo)
   const openComments = useOpenComments(journal, comments?.commenting)
   // What rows show besides their words. `CELL_NOTES` draws it.
   const notes = mergeNotes(changes.notes, offers.notes, questions.notes, useRowNotes(typed, openComments))
@@ -129,6 +131,7 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
 
   return (
     <div
+      ref={root}
       className="tasks"
       data-page={isPage}
       onKeyDown={(event) => onUndoKey(editor, event)}
@@ -141,6 +144,7 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
         <PlanPeriod {...grid} />
         <TableTotal {...grid} onFindSums={questions.goToSums} />
       </TableHead>
+      {!isFrozen && <WrongTotalNotes {...{ grid, onGo }} />}
       <NoTotalNote {...{ editor, typed, onGo }} />
       {isEmpty && (
         <div className="panel-empty">
@@ -171,7 +175,6 @@ function Tasks({ live, isFrozen = false, ...props }: TasksProps) {
       {bulk.element}
       {editor && <AddRowMenu {...{ grid, all }} />}
       <IncomeList {...{ typed, onGo }} />
-      {questions.element}
       {rowActions.element}
       {commands.dialog}
       {isPage && editor && <UndoNotice editor={editor} />}

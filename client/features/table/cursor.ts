@@ -66,6 +66,6 @@ export const controlsIn = (cell: HTMLElement | undefined): HTMLElement[] =>
 
 /** False if a menu's item has given the focus to a cell, a question or a form, where it stays as the menu closes. */
 export const isFocusFree = (): boolean =>
-  !document.activeElement?.closest('form, .dialog, [data-cell], .task-review')
+  !document.activeElement?.closest('form, .dialog, [data-cell], .task-money')
 
 export const isTouch = (): boolean => matchMedia('(pointer: coarse)').matches

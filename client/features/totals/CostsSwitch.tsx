@@ -88,7 +88,7 @@ function Foot({ editor, mayChange, tasks, costs, combination, before }: Props & 
             value={combination}
             onChange={(value) => choose(editor, value)}
           />
-          {!canInclude && <p className="menu-label budget-foot-hint">{words.cannotInclude(text(costs))}</p>}
+          {!canInclude && <p className="menu-label menu-hint">{words.cannotInclude(text(costs))}</p>}
         </Menu>
       ) : (
         <span>{combination === 'undecided' ? words.forWriters : state}</span>

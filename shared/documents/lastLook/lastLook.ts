@@ -36,7 +36,6 @@ import { unsaidCorrections } from './unsaidCorrections.ts'
 export type TextReview = {
   overspending: Overspending | null
   twoTotals: TwoTotals | null
-  /** Those that the task table asks. */
   questions: readonly Question[]
   /** The rows of the task table that have no owner. */
   unowned: readonly TaskRow[]

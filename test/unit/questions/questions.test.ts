@@ -11,7 +11,6 @@ import { readSource } from '#shared/reading/reader/source.ts'
 import { checkText } from '#shared/questions/checkText.ts'
 import { openQuestions } from '#shared/questions/questions.ts'
 import type { SumPlace } from '#shared/questions/question.ts'
-import { settledSums } from '#shared/questions/sum.ts'
 import { taskTableOf } from '#shared/reading/table/table.ts'
 import { testId } from '../../harness/ids.ts'
 import { importOf } from '../../harness/importing.ts'
@@ -30,11 +29,10 @@ function decided({ front, blocks, plan }: Read, role: SumRole): Read {
   return { front: judged, blocks, plan: readPlan(judged, blocks) }
 }
 
-const bold = ({ quote, figure }: SumPlace): string =>
-  `${quote.slice(0, figure.start)}[${quote.slice(figure.start, figure.end)}]${quote.slice(figure.end)}`
+const bracketed = ({ quote, sum }: SumPlace): string => quote.replace(sum.quote, () => `[${sum.quote}]`)
 
 const asked = (text: Read): string[] =>
-  openQuestions(text).map((one) => `${one.kind} ${'figure' in one ? bold(one) : one.quote}`)
+  openQuestions(text).map((one) => `${one.kind} ${'sum' in one ? bracketed(one) : one.quote}`)
 
 const places = (text: Read): string[] => {
   const { front, blocks, plan } = text
@@ -96,10 +94,6 @@ describe('the list below the rows', () => {
     (role) => {
       const after = decided(read(GOALS), role)
       expect(asked(after), role).toEqual([])
-      const isFolded = role === 'subtotal' || role === 'leftOut'
-      expect(settledSums(after, taskTableOf(after.plan, after.blocks)).map(bold)).toEqual(
-        isFolded ? ['另有上级补助[5000元]'] : [],
-      )
     },
   )
 

@@ -1,4 +1,4 @@
-/** The buttons of a question, in a row or in the list. Each is one undo step. A sum also has the sum menu. */
+/** The buttons of a question, in a row or in a note. Each is one undo step. A sum also has the sum menu. */
 import type { Editor } from '@tiptap/core'
 import type { QuestionAnswer, QuestionOf } from '#shared/questions/question.ts'
 import { doubtedField } from '#shared/reading/reader/entries.ts'

@@ -1,4 +1,4 @@
-/** The open questions as the table shows them: each in the row that has its words, or in the list of sums. */
+/** The open questions with their answers, and by the row that has their words. */
 import { cacheByInputs, memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { QuestionAnswer, Question } from '#shared/questions/question.ts'
 import { answersTo, openQuestions } from '#shared/questions/questions.ts'

@@ -3,17 +3,14 @@ import { messages } from '../../../i18n/messages.ts'
 /** "No more than £2,200" would not fit into a question. */
 const withoutBound = (sum: string): string => sum.replace(/^(?:[a-z]+ )+(?=\p{Sc})/iu, '')
 
-/** The questions of the task table and their answers, in its rows and in the list below them. */
+/** The questions of the task table and their answers, in its rows and in the notes above them. */
 export const tableQuestionWords = messages({
   'zh-Hans': {
     correct: '更正…',
     keepRow: '列入任务表',
     asShown: '表里的没错',
     rowNotSuggestible: '确认原文要由起草人来做。',
-    title: '还没有确定的金额',
-    notSuggestible: '建议只能改动文字，是否计入要由起草人确定。',
     decide: (sum: string) => `${withoutBound(sum)}计入吗？`,
-    decideSection: '一起确定本节的金额…',
     reasons: {
       income: '像是收入',
       past: '像是往年的',
@@ -32,19 +29,13 @@ export const tableQuestionWords = messages({
     correctTo: (sum: string) => `改为${sum}`,
     keepTotal: '合计没错',
     changed: (words: string) => `“${words}”刚被改过，请再看一遍。`,
-    settled: (count: number) => `不计入合计的金额（${count}笔）`,
-    settledAs: { leftOut: '不计入', subtotal: '小计或重复' },
-    change: '更改…',
   },
   en: {
     correct: 'Correct…',
     keepRow: 'Keep in the table',
     asShown: 'The row is right',
     rowNotSuggestible: 'Only a writer can confirm it as written.',
-    title: 'Undecided sums',
-    notSuggestible: 'A suggestion can change only words, so a writer decides these.',
     decide: (sum) => `Does ${withoutBound(sum)} count?`,
-    decideSection: 'Decide this section’s sums…',
     reasons: {
       income: 'may be income',
       past: 'may be another year’s',
@@ -64,8 +55,5 @@ export const tableQuestionWords = messages({
     correctTo: (sum) => `Change to ${sum}`,
     keepTotal: 'The total is right',
     changed: (words) => `“${words}” has just been edited. Look at it again.`,
-    settled: (count) => `Sums that are not in the total (${count})`,
-    settledAs: { leftOut: 'not counted', subtotal: 'a subtotal or repeat' },
-    change: 'Change…',
   },
 })

@@ -1,15 +1,13 @@
-import { type ReactNode, useDeferredValue, useEffect, useRef, useSyncExternalStore } from 'react'
+import { type RefObject, useDeferredValue, useEffect, useSyncExternalStore } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Sum } from '#shared/plan/plan.ts'
-import type { Question } from '#shared/questions/question.ts'
+import { isAskedInTable, type Question } from '#shared/questions/question.ts'
 import { type TableTarget, tableTarget } from '../../check/tableTarget.ts'
 import type { CursorColumn } from '../cursor.ts'
 import type { GridContext } from '../gridContext.ts'
 import { type GridLine, lineAt, gridLinesOf } from '../lines.ts'
 import type { NotesByRow } from '../rowNotes.ts'
 import { askedIn, questionKey, questionNotes } from './asked.ts'
-import { listedLines } from './listedLines.ts'
-import { focusedLine, focusLine, SumList } from './SumList.tsx'
 
 export type Questions = {
   /** The rows' questions. */
@@ -18,25 +16,26 @@ export type Questions = {
   goTo: (target: TableTarget) => void
   /** Goes to the question about the first of these sums. False if there is none. */
   goToSums: (sums: readonly Sum[]) => boolean
-  /** The list below the rows. */
-  element: ReactNode
 }
 
 const NO_NOTES: NotesByRow = new Map()
-const MONEY_ANSWER = '.task-money.tone-warn button'
+
+/** A note's first answer, or else its link to the text. */
+const answerIn = (note: Element | undefined): HTMLElement | null | undefined =>
+  note?.querySelector<HTMLElement>('p + button') ?? note?.querySelector<HTMLElement>('button')
 
 /** What the table asks, and the ways to it. A frozen plan asks nothing. */
 export function useQuestions(
   grid: GridContext,
+  root: RefObject<HTMLElement | null>,
   isFrozen: boolean,
   onGo: (block: BlockId) => void,
 ): Questions {
   const { typed, groups, selection } = grid
   const questions = isFrozen ? [] : askedIn(typed)
-  const root = useRef<HTMLDivElement>(null)
 
-  const focusHead = (selector: string): boolean => {
-    const button = selection.grid.current?.closest('.tasks')?.querySelector<HTMLElement>(selector)
+  const inTable = (selector: string): HTMLElement[] => [...(root.current?.querySelectorAll<HTMLElement>(selector) ?? [])]
+  const focusHead = (button: HTMLElement | null | undefined): boolean => {
     button?.focus()
     // The browser does not scroll to a question that lies under the sticky head.
     button?.closest('.task-money')?.scrollIntoView({ block: 'center' })
@@ -46,31 +45,29 @@ export function useQuestions(
     if (line) selection.moveTo({ ...line.place, column })
     return line !== undefined
   }
-  // A line beyond the first page is not drawn yet.
-  const focusListed = (index: number): boolean =>
-    index >= 0 && (focusLine(root.current, index) || focusLine(root.current, 0))
   const focusNext = (): boolean => {
     const keys = new Set(questions.map(({ row }) => row))
     const asked = gridLinesOf(groups).filter(({ row }) => row && keys.has(row.key))
-    const inList = focusedLine(root.current)
-    const fromStart = (): boolean => focusRow(asked[0]) || focusListed(0)
-    // The round goes through the rows, the list and the question in the head.
-    if (inList >= 0) return focusLine(root.current, inList + 1) || focusHead(MONEY_ANSWER) || fromStart()
-    if (document.activeElement?.matches(MONEY_ANSWER)) return fromStart() || focusHead(MONEY_ANSWER)
+    const notes = inTable('.task-money.tone-warn')
+    const inNotes = notes.findIndex((note) => note.contains(document.activeElement))
+    const focusNote = (index: number): boolean => focusHead(answerIn(notes[index]))
+    // The round goes through the rows and the notes above them. It leaves for the text once those are answered.
+    if (inNotes >= 0) return focusNote(inNotes + 1) || focusRow(asked[0]) || focusNote(0)
     const from = (selection.cursor && lineAt(groups, selection.cursor)?.index) ?? -1
     return (
       focusRow(asked.find(({ index }) => index > from)) ||
-      focusListed(0) ||
-      focusHead(MONEY_ANSWER) ||
-      focusRow(asked[0])
+      focusNote(0) ||
+      focusRow(asked[0]) ||
+      focusQuestion(questions[0])
     )
   }
   const focusKey = (key: string): boolean => focusRow(gridLinesOf(groups).find(({ row }) => row?.key === key))
   const focusQuestion = (question: Question | undefined): boolean => {
     if (question === undefined) return false
     if (question.row !== null) return focusKey(question.row)
-    const key = questionKey(question)
-    return focusListed(listedLines(typed).findIndex((line) => line.questions.some((one) => one.key === key)))
+    const note = inTable('.task-money').find(({ dataset }) => dataset['question'] === questionKey(question))
+    if (!focusHead(answerIn(note))) onGo(question.block)
+    return true
   }
   const focusTarget = (target: TableTarget): boolean => {
     if (target.kind === 'question') return focusQuestion(target.question)
@@ -79,10 +76,10 @@ export function useQuestions(
       const own = gridLinesOf(groups).filter(({ row }) => row?.block === target.block)
       return focusRow(own.find(({ row }) => row?.entry?.quote === target.quote) ?? own[0], target.column)
     }
-    return target.kind === 'total' ? focusHead('.task-total button') : target.kind === 'next' && focusNext()
+    return target.kind === 'total' ? focusHead(inTable('.task-total button')[0]) : target.kind === 'next' && focusNext()
   }
   const goTo = (target: TableTarget): void => {
-    if (!focusTarget(target) && !focusRow(gridLinesOf(groups)[0])) focusListed(0)
+    if (!focusTarget(target)) focusRow(gridLinesOf(groups)[0])
   }
 
   const request = useSyncExternalStore(tableTarget.subscribe, tableTarget.get)
@@ -95,9 +92,8 @@ export function useQuestions(
   })
   return {
     notes: isFrozen ? NO_NOTES : questionNotes(typed),
-    count: questions.length,
+    count: questions.filter(isAskedInTable).length,
     goTo,
     goToSums: (sums) => focusQuestion(questions.find((one) => 'sum' in one && sums.includes(one.sum))),
-    element: !isFrozen && <SumList {...{ grid, root, onGo }} />,
   }
 }
