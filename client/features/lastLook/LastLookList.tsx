@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import { use, useRef, useState } from 'react'
+import { use, useEffect, useRef, useState } from 'react'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
 import { paperLang } from '#shared/plan/blocks/lang.ts'
 import type { ProofPlace } from '#shared/reading/proofreading/finding.ts'
@@ -24,13 +24,18 @@ import { ContradictionRow } from './ContradictionRow.tsx'
 import { DisagreementRow } from './DisagreementRow.tsx'
 import { FactRows } from './FactRows.tsx'
 import { lastLookWords } from './messages.ts'
+import { OfferRows } from './OfferRows.tsx'
 import { Preview } from './Preview.tsx'
 import { lastLookExcerpt, LastLookRow } from './LastLookRow.tsx'
 import { ScriptRow } from './ScriptRow.tsx'
 import { MoneyRows, WorkRows } from './TableRows.tsx'
 import { TitleRow } from './TitleRow.tsx'
+import { TwoTotalsRow } from './TwoTotalsRow.tsx'
 import { useOtherWriters, useReview } from './useReview.ts'
 import './lastLook.css'
+
+/** What the form's own button depends on. `offers` counts the rows whose owner was only offered. */
+export type LastLookFindings = { hasTwoTotals: boolean; offers: number }
 
 export type LastLookProps = {
   session: PlanSession
@@ -48,13 +53,14 @@ export type LastLookProps = {
   onNextYear: () => void
   /** Called right after a fix, or its undo, has changed the text. */
   onEdited?: () => void
+  onFound: (found: LastLookFindings) => void
 }
 
 const replacing = (places: readonly ProofPlace[]) => (editor: Editor) =>
   asOneUndo(editor, () => fixPlaces(editor, places))
 
 export default function LastLookList(props: LastLookProps) {
-  const { session, editor, meeting, onGo, onPanel, onNextYear, onEdited } = props
+  const { session, editor, meeting, onGo, onPanel, onNextYear, onEdited, onFound } = props
   const words = useMessages(lastLookWords)
   const { list } = useMessages(readingWords)
   const { endsReporting, reported } = useMessages(reportWords)
@@ -63,7 +69,9 @@ export default function LastLookList(props: LastLookProps) {
   const review = useReview(session, date)
   const { unanswered, conflicts, answered, internal, unchanged, openConsultation } = review
   const { contradictions, clutter, splits, blanks, signingDate, endedIn, frozen } = review
-  const { overspending, twoTotals, questions, unowned } = review
+  const { overspending, twoTotals, questions, unowned, offers, members } = review
+  const hasTwoTotals = twoTotals !== null
+  useEffect(() => onFound({ hasTwoTotals, offers: offers.length }), [onFound, hasTwoTotals, offers.length])
   const { document } = frozen
   const fromReports = use(ReportFindingsContext)
   const unreported = fromReports.find((one) => one.kind === 'unreported')
@@ -103,7 +111,7 @@ export default function LastLookList(props: LastLookProps) {
   const [firstClutter] = clutter
   const [firstBlank] = blanks
   const isClean =
-    !(overspending || questions.length + unowned.length + review.disagreements.length > 0) &&
+    !(overspending || twoTotals || questions.length + unowned.length + review.disagreements.length > 0) &&
     !(firstClutter || splits || firstBlank || signingDate || endedIn || isEnding || isUntitled) &&
     contradictions.length + facts.length + doubts.length + others.length + unchanged.length === 0
   const fine = [
@@ -114,7 +122,8 @@ export default function LastLookList(props: LastLookProps) {
   return (
     <section ref={section} className="last-look" aria-label={words.title} tabIndex={-1}>
       <ul className="list">
-        <MoneyRows {...{ overspending, twoTotals, questions, onTable, onGo }} />
+        <TwoTotalsRow {...{ twoTotals, editor, onGo, edit }} />
+        <MoneyRows overspending={twoTotals ? null : overspending} {...{ questions, onTable, onGo }} />
         <FactRows facts={totals} onGo={onGo} />
         {conflicts > 0 && (
           <LastLookRow tone="bad" action={open(words.decide, 'check')}>
@@ -138,6 +147,7 @@ export default function LastLookList(props: LastLookProps) {
             </LastLookRow>
           ))}
         <ContradictionRow {...{ contradictions, editor, onGo, edit }} />
+        <OfferRows {...{ offers, members, editor, onGo, edit }} />
         <WorkRows {...{ questions, unowned, onTable, onGo }} />
         {internal.length > 0 && (
           <LastLookRow tone="warn" action={open(words.show, 'comments')}>

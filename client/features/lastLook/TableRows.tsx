@@ -14,7 +14,11 @@ type Leads = { onTable: () => void; onGo: (block: BlockId) => void }
 const NAMED_ROWS = 3
 
 /** None of these blocks the vote. */
-function TableRow({ target, text, onTable }: Pick<Leads, 'onTable'> & { target: TableTarget; text: string }): ReactNode {
+function TableRow({
+  target,
+  text,
+  onTable,
+}: Pick<Leads, 'onTable'> & { target: TableTarget; text: string }): ReactNode {
   const { toTable } = useMessages(lastLookWords)
   const run = (): void => {
     onTable()
@@ -47,21 +51,14 @@ function QuestionRows({ kinds, questions, onTable, onGo }: KindsProps): ReactNod
   })
 }
 
-type MoneyProps = Leads &
-  Pick<TextReview, 'overspending' | 'twoTotals' | 'questions'>
+type MoneyProps = Leads & Pick<TextReview, 'overspending' | 'questions'>
 
 /** Overspending, and what the total still depends on. */
-export function MoneyRows({ overspending, twoTotals, questions, onTable, onGo }: MoneyProps): ReactNode {
-  const words = useMessages(lastLookWords)
+export function MoneyRows({ overspending, questions, onTable, onGo }: MoneyProps): ReactNode {
   const { overspent } = useMessages(QUESTION_WORDS)
   return (
     <>
-      {twoTotals && (
-        <LastLookRow tone="warn" action={{ name: words.edit, run: () => onGo(twoTotals.inText.block) }}>
-          {words.twoTotals(sumText(twoTotals.inText.amount), sumText(twoTotals.total))}
-        </LastLookRow>
-      )}
-      {overspending && !twoTotals && (
+      {overspending && (
         <TableRow
           target={{ kind: 'total' }}
           text={overspent(sumText(overspending.excess), sumText(overspending.stated), overspending.isAtLeast)}

@@ -22,14 +22,14 @@ const POLL_MS = 10_000
 export function useReview(
   { doc, journal }: PlanSession,
   meetingDate: string,
-): TextReview & RecordReview & { refresh: () => void } {
+): TextReview & RecordReview & { members: readonly string[]; refresh: () => void } {
   const [readAt, setReadAt] = useState(() => ({ doc, now: Date.now() }))
   const state = useSyncExternalStore(journal.state.subscribe, journal.state.get)
   useEffect(() => watchDoc(doc, REREAD_MS, () => setReadAt({ doc, now: Date.now() })), [doc])
   const members = useMemberNames(journal, true)
   const text = useMemo(() => reviewText(readAt.doc, meetingDate, members), [readAt, meetingDate, members])
   const record = useMemo(() => reviewRecord(readAt.doc, state, readAt.now), [readAt, state])
-  return { ...text, ...record, refresh: () => setReadAt({ doc, now: Date.now() }) }
+  return { ...text, ...record, members, refresh: () => setReadAt({ doc, now: Date.now() }) }
 }
 
 /** The other writers. Edits that are still on their devices miss the vote. */

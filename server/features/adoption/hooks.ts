@@ -45,12 +45,13 @@ async function freezeText<Body extends OpeningEvent>(body: Body, context: HookCo
   const { store, plan, id, frozen } = context
   if (frozen === undefined) throw new Error('an event that freezes the text must go through submitEvent')
   const roster = await withNames(body.roster, context)
-  const { seq, canonical, fingerprint, isReadable, images } = frozen
+  const { seq, canonical, fingerprint, isReadable, hasTwoTotals, images } = frozen
   if (fingerprint !== body.fingerprint || seq !== (await store.log.head(plan)))
     throw new ApiError('text-changed')
   // A copy that cannot be read back could never be repaired.
   if (!isReadable)
     throw malformed('body.fingerprint', 'This text cannot be frozen: its copy would not be readable')
+  if (hasTwoTotals) throw new ApiError('two-totals')
   await requireImages(store, plan, images)
   await store.frozenTexts.add(plan, { round: id, seq, canonical })
   const record = await store.plans.find(plan)

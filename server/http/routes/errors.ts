@@ -28,6 +28,7 @@ const STATUS: Record<RefusalCode, ContentfulStatusCode> = {
   'consultation-closed': 409,
   'comments-unanswered': 409,
   'conflicts-undecided': 409,
+  'two-totals': 409,
   'images-missing': 409,
   'images-erased': 409,
   'text-changed': 409,

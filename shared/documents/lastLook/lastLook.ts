@@ -3,7 +3,7 @@ import type * as Y from 'yjs'
 import type { Finding, FindingKind } from '#shared/plan/check/check.ts'
 import { maskedYearIn } from '#shared/plan/check/maskedYear.ts'
 import { checkText } from '#shared/questions/checkText.ts'
-import { type TwoTotals, twoTotalsOf } from '#shared/questions/combination.ts'
+import { type TwoTotals, twoTotalsOf } from '#shared/questions/twoTotals.ts'
 import {
   listPlaces,
   type Overspending,
@@ -29,16 +29,19 @@ import { placeOfWarning } from '#shared/text/factWarnings.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { openWarnings } from '../polish/check.ts'
 import { type Disagreement, disagreements } from './disagreements.ts'
+import { offeredOwners, type OwnerOffer } from './offeredOwners.ts'
 import { signingDateMismatch } from './signingDate.ts'
 import { type UnchangedPassage, unchangedPassages } from './unchangedPassages.ts'
 import { unsaidCorrections } from './unsaidCorrections.ts'
 
 export type TextReview = {
   overspending: Overspending | null
+  /** They refuse the freeze. */
   twoTotals: TwoTotals | null
   questions: readonly Question[]
   /** The rows of the task table that have no owner. */
   unowned: readonly TaskRow[]
+  offers: readonly OwnerOffer[]
   /** The warnings of a polished version that nobody has settled, each with a block to go to. */
   unsettled: readonly Pick<ProofPlace, 'block' | 'text'>[]
   clutter: readonly ProofPlace[]
@@ -109,9 +112,10 @@ export function reviewText(doc: Y.Doc, meetingDate: string, members: readonly st
   const isElsewhere = ({ block }: Pick<ProofPlace, 'block'>): boolean => block !== signingDate?.block
   return {
     overspending: front.summary ? null : places.overspending,
-    twoTotals: front.summary ? null : twoTotalsOf(reading),
+    twoTotals: twoTotalsOf(reading),
     questions: places.questions,
     unowned: front.summary ? [] : table.rows.filter(({ entry }) => entry.owners.length === 0),
+    offers: offeredOwners(reading, members, table.rows),
     unsettled: openWarnings(doc).flatMap((warning) => placeOfWarning(warning, blocks) ?? []),
     clutter: placesOf('clutter'),
     splits: proofs.find(({ kind }) => kind === 'split-sentence'),

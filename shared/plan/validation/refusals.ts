@@ -26,6 +26,7 @@ export const RefusalCode = z.enum([
   'consultation-closed', // the deadline for comments has passed
   'comments-unanswered', // a vote needs every comment answered
   'conflicts-undecided', // a vote needs every conflict decided
+  'two-totals', // a vote needs the text's total to be the plan's
   'images-missing', // a vote needs every image uploaded
   'images-erased', // the text shows a photo that was erased from its report
   'text-changed', // the fingerprint or the operations are of another text

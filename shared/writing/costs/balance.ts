@@ -14,6 +14,7 @@ import {
 import { showAmount } from '#shared/reading/render/notes.ts'
 import type { Step } from '../change/change.ts'
 import { deleteBlock } from '../entries/deleteEntry.ts'
+import { deleteRow } from '../schedule/tableRows.ts'
 import { type ReadText, WorkingCopy } from '../change/workingCopy.ts'
 import { budgetRange, endOfBudget, removeEmptySection } from './budgetSection.ts'
 import { colonFor, fillsLine, replacing, costTitleSpan } from './costWords.ts'
@@ -33,7 +34,7 @@ export const rightBalanceBlocks = (plan: Plan): BlockId[] =>
     ({ block }) => block,
   )
 
-function wordsFor(
+export function balanceWords(
   { plan: { lang }, front }: ReadText,
   kind: BalanceKind,
   amount: Amount,
@@ -49,7 +50,7 @@ export function balanceEdit(text: ReadText, line: Sum): ReturnType<typeof replac
   const amount = kind && balanceOf(text.plan)?.[kind]
   const own = amount && placedSum(text, line)
   if (!kind || !amount || !own) return null
-  const { title, quote } = wordsFor(text, kind, amount)
+  const { title, quote } = balanceWords(text, kind, amount)
   if (title === line.title) return amount.value === signedValue(line) ? null : replacing(own.words, quote)
   const label = costTitleSpan(own)
   if (label === null || own.line.isRow || label.start > line.start) return null
@@ -73,7 +74,7 @@ function placeFor(copy: WorkingCopy, kind: BalanceKind): number {
 }
 
 function addLine(copy: WorkingCopy, kind: BalanceKind, amount: Amount): void {
-  const { title, quote } = wordsFor(copy.first, kind, amount)
+  const { title, quote } = balanceWords(copy.first, kind, amount)
   const text = title + colonFor(title) + quote
   const line: Block = { id: copy.newId(), kind: 'paragraph', text, lead: null, tail: null }
   copy.apply({ type: 'insert', blocks: [line], before: copy.blocks[placeFor(copy, kind)]?.id ?? null })
@@ -81,6 +82,7 @@ function addLine(copy: WorkingCopy, kind: BalanceKind, amount: Amount): void {
 
 function removeLine(copy: WorkingCopy, line: Sum): void {
   const [own, at] = [placedSum(copy.first, line), copy.indexOf(line.block)]
+  if (own && copy.blocks[at]?.cell && own.line.sums.length === 1) return deleteRow(copy, line.block)
   const endsLine = own && !/\p{L}/u.test(copy.blocks[at]?.text.slice(own.words.end) ?? '')
   if (!endsLine || own.line.isRow || own.line.sums.length > 1 || !fillsLine(copy.first, own)) return
   deleteBlock(copy, line.block)

@@ -79,7 +79,7 @@ test.each([
   expect([text.plan.monthly.length > 0, asked(text)]).toEqual([true, []])
 })
 
-describe('the list below the rows', () => {
+describe('a sum that no row shows', () => {
   const GOALS = '一、工作目标\n参赛队员每队8人，另有上级补助5000元。'
 
   test('[R12] has each passage once, in its clause and with its figure', () => {

@@ -43,6 +43,7 @@ export const voteFormWords = messages({
     confirmClaims: '都是本人',
     unconfirmed: '请先核实用名单上的姓名进来的人。',
     keep: (name: string) => `以后都把${name}算作代表`,
+    declinesOffers: (count: number) => `还有 ${count} 项没回答由谁负责，继续即按“不是”处理，负责人空着。`,
     untitled: '请先填写计划的标题，会议记录和决议都要用到。',
     guest: '从链接加入',
     notJoined: '尚未加入',
@@ -134,6 +135,8 @@ export const voteFormWords = messages({
     confirmClaims: 'It was them',
     unconfirmed: 'First confirm those who came in under a name on the roster.',
     keep: (name) => `Keep ${name} as a delegate`,
+    declinesOffers: (count) =>
+      `Going on says No to the offered ${count === 1 ? 'owner of 1 row' : `owners of ${count} rows`}.`,
     untitled: 'Give the plan a title first. The minutes and the resolution name it.',
     guest: 'came by the link',
     notJoined: 'not joined yet',

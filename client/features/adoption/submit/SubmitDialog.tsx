@@ -21,6 +21,7 @@ import { Checkbox } from '../../../ui/Field.tsx'
 import { useMe } from '../../../ui/useMe.ts'
 import { useServerData } from '../../../ui/useServerData.ts'
 import { LastLook } from '../../lastLook/LastLook.tsx'
+import type { LastLookFindings } from '../../lastLook/LastLookList.tsx'
 import { stageWords } from '../../stage/messages.ts'
 import { Consequence } from '../Arithmetic.tsx'
 import { useMeetingNames } from '../details/fields.tsx'
@@ -102,6 +103,7 @@ export function SubmitDialog(props: Props) {
   const { name } = useMeetingNames(draft)
   const seen = useSeenText(doc)
   const { isUntitled } = seen
+  const [found, setFound] = useState<LastLookFindings>({ hasTwoTotals: false, offers: 0 })
   const { data: audience } = useServerData('audience', () => call(accessApi.audience, { params: { plan } }))
   // Guests of other plans are not offered.
   const invited = new Set([
@@ -119,8 +121,9 @@ export function SubmitDialog(props: Props) {
   const rollProblem = voters === 0 ? noVoters : voters > event.eligible && words.tooMany
   const fault = quorumFault(event.rule, event.eligible)
   const quorumProblem = fault !== null && words.quorumFaults[fault]
-  const problem = blocker
-    ? sentences[blocker]
+  const refusal = blocker ?? (found.hasTwoTotals ? 'two-totals' : null)
+  const problem = refusal
+    ? sentences[refusal]
     : isUntitled
       ? words.untitled
       : connected && claims.length > 0
@@ -144,6 +147,9 @@ export function SubmitDialog(props: Props) {
         ) : (
           <p className="hint">{words.freezes}</p>
         ))}
+      {!disabled && found.offers > 0 && (
+        <p className="small text-warn">{words.declinesOffers(found.offers)}</p>
+      )}
       {problem && (
         <p className="small text-bad" role="alert">
           {problem}
@@ -184,7 +190,13 @@ export function SubmitDialog(props: Props) {
           <h3 ref={lookHeading} id={lookTitle}>
             {words.lastLook}
           </h3>
-          <LastLook {...links} meeting={name} meetingDate={decisionDate(draft)} onEdited={seen.onEdited} />
+          <LastLook
+            {...links}
+            meeting={name}
+            meetingDate={decisionDate(draft)}
+            onEdited={seen.onEdited}
+            onFound={setFound}
+          />
         </section>
         <div>
           <MotionFolds {...fields} />

@@ -34,7 +34,9 @@ export function useQuestions(
   const { typed, groups, selection } = grid
   const questions = isFrozen ? [] : askedIn(typed)
 
-  const inTable = (selector: string): HTMLElement[] => [...(root.current?.querySelectorAll<HTMLElement>(selector) ?? [])]
+  const inTable = (selector: string): HTMLElement[] => [
+    ...(root.current?.querySelectorAll<HTMLElement>(selector) ?? []),
+  ]
   const focusHead = (button: HTMLElement | null | undefined): boolean => {
     button?.focus()
     // The browser does not scroll to a question that lies under the sticky head.
@@ -76,7 +78,9 @@ export function useQuestions(
       const own = gridLinesOf(groups).filter(({ row }) => row?.block === target.block)
       return focusRow(own.find(({ row }) => row?.entry?.quote === target.quote) ?? own[0], target.column)
     }
-    return target.kind === 'total' ? focusHead(inTable('.task-total button')[0]) : target.kind === 'next' && focusNext()
+    return target.kind === 'total'
+      ? focusHead(inTable('.task-total button')[0])
+      : target.kind === 'next' && focusNext()
   }
   const goTo = (target: TableTarget): void => {
     if (!focusTarget(target)) focusRow(gridLinesOf(groups)[0])
