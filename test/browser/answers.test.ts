@@ -180,7 +180,7 @@ test.each(JOURNEYS)(
       await expect.poll(() => device.table.total.textContent()).toContain(TOTAL)
       await expect.poll(() => device.table.rows.count()).toBe(titles.length + 3)
       expect(await device.answers.undecided()).toEqual([])
-      expect(await device.table.root.locator('.leftovers, .task-money.tone-warn').count()).toBe(0)
+      expect(await device.table.root.locator('.task-money.tone-warn').count()).toBe(0)
     }
     await phone.status('saved').waitFor()
     for (const device of [laptop, phone]) await leave(device)

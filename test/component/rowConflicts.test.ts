@@ -194,8 +194,8 @@ test('a deleted row’s card strikes out only its own clause, whoever deleted it
 
 test('a sum that one member dismissed and the other counted is one card, which names the sum', async () => {
   const { chair, cards } = await editApart(
-    (table) => table.decideSum('5000元', '不计入'),
-    (table) => table.decideSum('5000元', '支出 5,000元'),
+    (table) => table.decideInText('上级补助', '不计入'),
+    (table) => table.decideInText('上级补助', '支出 5,000元'),
   )
   const card = cards.card('上级补助 5000元')
   await expect.poll(() => card.inserted.allInnerTexts()).toEqual(['不计入', '计入经费'])

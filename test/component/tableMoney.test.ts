@@ -1,6 +1,7 @@
 /** The costs and the total of 任务表. */
 import { expect, test } from 'vitest'
 import { violationsInBoth } from '../harness/axe.ts'
+import { mount } from './harness/mount.ts'
 import { mountTable } from './harness/table.ts'
 
 const BOTH = `2027年工会工作计划
@@ -97,16 +98,16 @@ test('Enter after a new cost opens the next, and the costs are added to the task
     .toContain('报刊：600元,尚未安排的经费：16400元')
 })
 
-test('[soak] a sum that was only partly read is typed from the list', async () => {
-  const plan = await mountTable('2027年工作计划\n一、经费预算\n饮水：80元/5桶/周')
+test('[soak] a sum that was only partly read is typed from its chip', async () => {
+  const plan = await mount('2027年工作计划\n一、经费预算\n饮水：80元/5桶/周')
   const { table } = plan
-  await table.decideSum('80元', '另填金额…')
+  await plan.chips.answer('饮水', '另填金额…')
   const input = table.popover.root.getByRole('textbox')
   await input.press('Enter')
   await table.popover.root.getByText('请写一个确定的金额').waitFor()
   await input.fill('80×12')
   await plan.press('Enter')
-  await expect.poll(() => table.total.textContent()).toBe('已安排 960元 ')
+  await expect.poll(() => plan.totals.figures()).toEqual(['已安排 960元'])
   expect((await plan.editor.lines()).join()).toContain('饮水：80元/5桶/周（经费：960元）')
 })
 
@@ -119,21 +120,21 @@ test('a wrong result is corrected in the row of its cost', async () => {
 })
 
 test('[soak] a sum in an unknown currency is counted only by typing it, also after it was left out', async () => {
-  const plan = await mountTable('Plan 2027\nBudget\nPrizes: £50\nHall: KSh 5,000', { language: 'en' })
+  const plan = await mount('Plan 2027\nBudget\nPrizes: £50\nHall: KSh 5,000', { language: 'en' })
   const { table } = plan
-  await table.shows('may be in another currency')
-  await table.decideSum('5,000', 'Not counted')
-  await table.root.locator('.settled-sums summary').click()
-  await table.settledSum('Hall').click('Change…')
+  await plan.chips.line('Hall').locator('.chip-asks').click()
+  await plan.answers.text('may be in another currency').waitFor()
+  await plan.answers.choose('Not counted')
+  await plan.answers.openSum('5,000')
   const total = plan.page.getByRole('menuitem', { name: 'Another amount…' })
   await total.waitFor()
   expect(await plan.page.getByRole('menuitemradio').allInnerTexts()).toEqual(['Not counted'])
   await total.click()
   await table.popover.root.getByRole('textbox').fill('30')
   await plan.press('Enter')
-  await expect.poll(() => table.total.textContent()).toContain('£80')
+  await expect.poll(() => plan.totals.figures()).toEqual(['Planned £80'])
   expect(await plan.editor.lines()).toContain('Hall: KSh 5,000 (Budget: £30)')
-  await table.root.locator('.leftovers').waitFor({ state: 'detached' })
+  expect(await plan.chips.dashed()).toEqual([])
 })
 
 test('[soak] a task’s sum that was only partly read is typed in its row', async () => {
@@ -149,7 +150,7 @@ test('[soak] a task’s sum that was only partly read is typed in its row', asyn
 
 test('[soak] counting a sum leaves its wrong arithmetic open until that is answered', async () => {
   const { table } = await mountTable('2027年工作计划\n一、其他事项\n车票：20张×40元=900元')
-  await table.decideSum('900元', '支出 900元')
+  await table.decideInText('车票', '支出 900元')
   await table.button('合计没错').click()
   await table.button(/处待确认/u).waitFor({ state: 'detached' })
   expect(await table.total.textContent()).toContain('900元')

@@ -79,7 +79,7 @@ test.each(layouts)(
       await table.paste({ text: '王芳\t300\n李红\t500' })
       for (const title of ['整理档案', '场地']) await table.row(title).checkbox.click()
       await plan.press('Delete')
-      await table.decideSum('5000元', '不计入')
+      await table.decideInText('上级补助', '不计入')
       await colleague.table.row('职工体检').set('budget', '1200')
       await colleague.table.add('添加到5月', '举办棋赛')
       await colleague.table.row('饮用水').set('title', '矿泉水')
@@ -155,7 +155,7 @@ test.each(layouts)(
   async (layout) => {
     const [plan, colleague] = await mountBoth(layout)
     const { table, history } = plan
-    await table.decideSum('5000元', '不计入')
+    await table.decideInText('上级补助', '不计入')
     await plan.totals.combineFromTable('added')
     const first = [
       '走访职工',

@@ -61,12 +61,10 @@ test('[R14] the sum menu in a row counts a sum that may be its budget, or leaves
     { language: 'en' },
   )
   await table.row('Picnic').text('may be a rate').waitFor()
-  expect(await table.leftovers.root.count()).toBe(0)
   await table.decideSum('£45', 'A cost of £45')
   await expect.poll(() => table.focused()).toMatch(/^AGM.* title$/u)
   await expect.poll(() => table.total.textContent()).toContain('Planned £45')
   await table.decideSum('£5', 'Not counted')
-  await table.shows('Sums that are not in the total (1)')
   await table.button(/to decide/u).waitFor({ state: 'detached' })
 })
 
@@ -100,23 +98,22 @@ test('an import ends on the table only if it has anything to decide', async () =
   expect(app.page.url()).not.toContain('/table')
 })
 
-test('the badge, 检查, the table and the last look give one count, and 检查 leads to the row', async () => {
+test('the badge, 检查, the table and the last look count the same questions, and 检查 leads to each', async () => {
   const plan = await mount(
     '2027年工作计划\n一、措施\n今年力争发展会员20名。\n二、月程安排\n三、四月份：\n1、春游\n五月份：\n1、体检（经费：300元/人）\n三、经费\n另有上级补助5000元。',
   )
   const { check, table, adoption, panel } = plan
   await panel.open(/^检查\s*3$/u)
   await check.text('3 处建议核对').waitFor()
-  await check.text('任务表里有 3 处待确认').waitFor()
+  await check.text('3处待确认').waitFor()
   await expect.poll(() => check.root.locator('.check-place').count()).toBe(3)
-  await check.quote('体检').click()
-  await focus(plan).toBe('体检 title')
-  await table.shows('3处待确认')
-  await check.quote('上级补助').click()
-  await expect.poll(() => plan.focusedText()).toBe('5000元计入吗？')
-  await table.decideSum('5000元', '不计入')
-  await check.text('2 处建议核对').waitFor()
+  await check.quote('春游').click()
+  await focus(plan).toBe('春游 title')
   await table.shows('2处待确认')
+  await table.hasCount('2笔未计入')
+  await check.quote('上级补助').click()
+  await plan.chips.answer('上级补助', '不计入')
+  await check.text('2 处建议核对').waitFor()
   await adoption.openRecordForm()
   await adoption.form.shows('还有 1 笔金额没有确定')
   await adoption.form.item('有 1 项可以有几种读法').click('去任务表')

@@ -75,10 +75,10 @@ test.each(['check', 'comments'] as const)(
   },
 )
 
-test('[soak] the counts in the menu lead to a sum below the rows', async () => {
-  const { table } = await mountTable(OWN_WORDS, LAPTOP)
+test('[soak] the counts in the menu lead to a sum in the text', async () => {
+  const { table, chips } = await mountTable(OWN_WORDS, LAPTOP)
   await table.followCount('笔未计入')
-  await expect.poll(() => hasFocus(table.leftover('上级补助').root)).toBe(true)
+  await expect.poll(() => isReachable(chips.line('上级补助').locator('.chip-asks'))).toBe(true)
 })
 
 test('[soak] recurring work is added from the menu through its form', async () => {
@@ -124,17 +124,20 @@ test('a group counts the open comments on its month or section, and opens them',
 })
 
 test('[soak] the last look names work without an owner, and each of its rows leads to its place', async () => {
-  const { adoption, table, totals, editor } = await mount(OWN_WORDS.replace('，报名费50元', ''), LAPTOP)
-  for (const [warning, place] of [
-    ['金额没有确定', table.row('体检').cell('title')],
-    ['12 项没有负责人，如“新教师入会率达到100%”“庆‘三八’读书会', table.row('入会率').cell('owners')],
-  ] as const) {
-    await adoption.openRecordForm()
-    await adoption.form.item(warning).click('去任务表')
-    await adoption.form.root.waitFor({ state: 'detached' })
-    await expect.poll(() => isReachable(place)).toBe(true)
-    await expect.poll(() => hasFocus(place)).toBe(true)
-  }
+  const { adoption, table, totals, editor, chips } = await mount(
+    OWN_WORDS.replace('，报名费50元', ''),
+    LAPTOP,
+  )
+  await adoption.openRecordForm()
+  await adoption.form.item('金额没有确定').click('去确定')
+  await adoption.form.root.waitFor({ state: 'detached' })
+  await expect.poll(() => isReachable(chips.line('体检').locator('.chip-asks'))).toBe(true)
+  await adoption.openRecordForm()
+  await adoption.form.item('12 项没有负责人，如“新教师入会率达到100%”“庆‘三八’读书会').click('去任务表')
+  await adoption.form.root.waitFor({ state: 'detached' })
+  const owners = table.row('入会率').cell('owners')
+  await expect.poll(() => isReachable(owners)).toBe(true)
+  await expect.poll(() => hasFocus(owners)).toBe(true)
   await adoption.openRecordForm()
   await adoption.form.item('所以没有合计').click('去确定')
   await adoption.form.root.waitFor({ state: 'detached' })

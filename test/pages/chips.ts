@@ -74,6 +74,12 @@ export class Chips extends Region {
     await chip.click()
   }
 
+  /** Opens the menu of a line's first dashed sum, and chooses from it. */
+  async answer(text: Name, answer: string): Promise<void> {
+    await this.line(text).locator('.chip-asks').first().click()
+    await this.page.getByRole('menu').getByText(answer, { exact: true }).click()
+  }
+
   /** Types a value in the place of a chip. */
   async set(text: Name, words: string, value: string): Promise<void> {
     await this.open(text, words)

@@ -1,4 +1,5 @@
 import type { Locator, Page } from 'playwright-core'
+import { Chips } from './chips.ts'
 import { Answers } from './answers.ts'
 import { dismiss } from './controls.ts'
 import { Dialog } from './dialogs.ts'
@@ -133,8 +134,6 @@ export class TaskTable extends Screen {
   readonly warning = this.root.locator('.task-footer [role=alert]')
   readonly deleteQuestion = new Region(this.page.getByRole('alertdialog'))
   readonly pastePreview = new PastePreview(this.page)
-  /** The list below the rows, and its heading with the answers for the ticked lines. */
-  readonly leftovers = new Screen(this.root.locator('.leftovers'))
   readonly head = this.root.locator('.task-head')
   /** Opens the groupings and 年历. */
   readonly viewButton = this.root.locator('.task-view')
@@ -199,26 +198,22 @@ export class TaskTable extends Screen {
     return new TaskGroup(this.root.getByRole('rowgroup', { name, exact: true }))
   }
 
-  leftover(words: string): Screen {
-    return new Screen(this.leftovers.root.locator('li.leftover').filter({ hasText: words }))
+  /** A note above the rows, such as that of a wrong total. */
+  note(words: string): Screen {
+    return new Screen(this.root.locator('.task-money', { hasText: words }))
   }
 
-  leftoverWords(): Promise<string[]> {
-    return this.leftovers.root.locator('li .leftover-words > button').allTextContents()
-  }
-
-  /** A line of the fold of sums that are not in the total. */
-  settledSum(words: string): Screen {
-    return new Screen(this.root.locator('.settled-sums li', { hasText: words }))
-  }
-
-  /** Opens the menu of an undecided sum, in its row or in the list, and gives an answer. */
+  /** Opens the menu of an undecided sum in its row, and gives an answer. */
   async decideSum(sum: string, answer: string): Promise<void> {
-    await this.root
-      .locator('[data-action=sum], .leftovers [aria-haspopup=menu]')
-      .filter({ hasText: sum })
-      .click()
+    await this.root.locator('[data-action=sum]').filter({ hasText: sum }).click()
     await this.page.getByRole('menu').getByText(answer, { exact: true }).click()
+  }
+
+  /** Answers a sum that no row shows by its chip in the text, and comes back. */
+  async decideInText(line: string, answer: string): Promise<void> {
+    await this.showText()
+    await new Chips(this.page).answer(line, answer)
+    await this.openTab()
   }
 
   groupNames(): Promise<string[]> {
