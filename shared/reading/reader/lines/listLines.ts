@@ -120,6 +120,10 @@ export function hasDateAndWork(text: string): boolean {
   return /\p{L}{2}/u.test((before + after).replace(AROUND_DATE, ''))
 }
 
+/** 5月先不安排, "August: no meeting". */
+export const isEmptyMonth = (text: string): boolean =>
+  isWithin(text, MAX_LABEL) && hasNoTasks(afterLeadingDate(text).replace(/^[\s\p{P}]+/u, ''))
+
 export function startsWithTime(text: string): boolean {
   const line = text.slice(lineMarkerOf(text).length)
   const [date] = looseMonths(line)

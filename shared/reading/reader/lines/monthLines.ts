@@ -2,7 +2,6 @@
 import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import type { NewBlock } from '../items/monthRun.ts'
 import { monthPhrases } from '../phrases/dates.ts'
-import { hasNoTasks } from './lineKinds.ts'
 import { isPricedLine, labelOf, lineMarkerOf } from './listLines.ts'
 
 export const startsLine = ({ lead }: NewBlock): boolean => lead?.includes('\n') !== false
@@ -53,9 +52,6 @@ export function releaseFollowers(blocks: readonly NewBlock[]): NewBlock[] {
     const { kind, monthHeading, lead, text, months } = block
     if (kind !== 'monthlyItem' || months?.length === 0) return block
     const above = blocks[at - 1]
-    // 5月先不安排
-    if (runsIntoTask(block) && hasNoTasks(text) && blocks[at + 1]?.monthHeading !== '')
-      return { kind: 'paragraph', lead, text: `${monthHeading}${text}`, row: 'none' }
     if (monthHeading) isEnded = runsIntoTask(block) && !isHabit
     else if (at > lastMonth && isPlain(block) && hasBlankAbove(block) && !isSpaced) isEnded = true
     // Income, with its figures below, is a heading that the classifier missed.

@@ -9,6 +9,7 @@ import { TABLE, UNFINISHED } from '../text/lines.ts'
 import {
   isAboutAllMoney,
   isAim,
+  isEmptyMonth,
   opensColumns,
   hasDateAndWork,
   isListLine,
@@ -99,7 +100,6 @@ export const decideRows: DecideRows = (classified, isFixed) => {
   const isFree = (block: NewBlock, at: number): boolean =>
     (block.kind === 'paragraph' || block.kind === 'goal') &&
     !isFixed(block) &&
-    block.row === undefined &&
     (startsLine(block) || (blocks[at - 1]?.level ?? 0) > 1) &&
     blocks[at + 1]?.lead !== '' &&
     isListLine(block.text) &&
@@ -142,6 +142,7 @@ export const decideRows: DecideRows = (classified, isFixed) => {
       hasTasks = true
       return isAboutAllMoney(text) ? block : decided(block, 'task')
     }
+    if (kind === 'paragraph' && isEmptyMonth(text)) return decided(block, 'none')
     const isTask = dated[at] && list === 'other' && !isAim(text) && (isInSchedule[at] || startsWithTime(text))
     // A sentence with a date and a target may be a task, a goal or both, and the rules for prose say which.
     if (isTask && (isPricedLine(text, true) || (kind === 'paragraph' && goalsIn(text).length === 0))) {

@@ -176,7 +176,7 @@ class Place {
   }
 }
 
-/** In a typed paragraph that is no row, other sums are only its words. */
+/** In a typed sentence that is no row, other sums are only its words. */
 const mayBeCounted = ({ isSpent, shape }: FoundSum): boolean =>
   shape === 'plain'
     ? isSpent
@@ -195,7 +195,9 @@ function findLines(plan: Outline, blocks: readonly Block[], currency: string): S
     const written = isRow ? [] : isDecided ? rowSums(block) : lineSums(block)
     const mayBeBare = written.length === 0 && !isRow && !isDecided && place.isBudget
     const found = mayBeBare ? bareSum(block, place.unit, currency) : written
-    const own = row === 'none' && place.topic === 'none' && !block.marks ? found.filter(mayBeCounted) : found
+    const isSentence =
+      row === 'none' && place.topic === 'none' && !block.marks && /[，。；]|[,.;](?!\d)/u.test(block.text)
+    const own = isSentence ? found.filter(mayBeCounted) : found
     const section = block.kind === 'heading' ? sections.get(block.id) : undefined
     if (section)
       place.enterSection(section, block, isRow || own.some(({ shape }) => !mayBeBare || shape !== 'unclear'))
