@@ -10,6 +10,7 @@ export type NamedMember = { name: string; words: string }
 export type Roster = { people: readonly string[]; author?: string }
 
 const TITLES = ['老师', '老師', '主席', '主任', '师傅', '師傅', '姐', '大姐', '哥']
+const MIN_START = 4
 const HONORIFICS = ['Mr', 'Mrs', 'Ms', 'Miss', 'Dr', 'Cllr']
 
 /** The short names that a member may go by. */
@@ -17,11 +18,26 @@ function shortNames(name: string): string[] {
   if (/^\p{Script=Han}{2,3}$/u.test(name)) {
     const surname = name.charAt(0)
     const given = name.length === 3 ? [name.slice(1)] : []
-    return [...given, `老${surname}`, `小${surname}`, ...TITLES.map((title) => surname + title)]
+    return [
+      ...given,
+      `老${surname}`,
+      `小${surname}`,
+      `阿${name.slice(-1)}`,
+      ...TITLES.map((title) => surname + title),
+    ]
   }
   const [first, ...rest] = name.split(' ')
   const last = rest.at(-1)
-  return first && last ? [first, ...HONORIFICS.flatMap((one) => [`${one} ${last}`, `${one}. ${last}`])] : []
+  // Phil, Geoff: the start of a first name.
+  const starts = Array.from(first ?? '', (_, at) => first?.slice(0, at) ?? '').slice(MIN_START)
+  return first && last
+    ? [
+        first,
+        ...starts,
+        `${first.charAt(0)}. ${last}`,
+        ...HONORIFICS.flatMap((one) => [`${one} ${last}`, `${one}. ${last}`]),
+      ]
+    : []
 }
 
 /** Each form in lower case, with the member whom it means. One that fits several is left out. The longest come first. */
@@ -65,6 +81,8 @@ function doesWork(text: string, { start, end }: Span, isBesideOwner: boolean): b
     JOINS_BEFORE.test(before) && (isBesideOwner || /(?:\bme and |我[和跟]|[（(](?:和|with ))$/iu.test(before))
   const ends = APART_AFTER.test(after) || JOINS_AFTER.test(after)
   if (AGENT_BEFORE.test(before) || ((isOpen || isJoined) && ends)) return true
+  // A nickname that starts its clause is that clause's subject: 小练盯着.
+  if (isOpen && /^[小老阿].$|[姐哥]$/u.test(text.slice(start, end))) return true
   // "we will" and "to mark" are no names.
   return WORKS_AFTER.test(after) && (isOpen || !/\p{Ll}/u.test(text.charAt(start)))
 }

@@ -11,7 +11,17 @@ import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import { testId } from '../../harness/ids.ts'
 import { entryWith, linesIn, tableOf, textOf, written } from '../../harness/operations.ts'
 
-const PEOPLE = ['王芳', '李文明', '陈晓燕', '左大为', 'Priya Nair', 'Dev Patel', 'Will Stone', 'April Moss']
+const PEOPLE = [
+  '王芳',
+  '李文明',
+  '陈晓燕',
+  '左大为',
+  'Priya Nair',
+  'Dev Patel',
+  'Will Stone',
+  'April Moss',
+  'Geoffrey Lane',
+]
 
 const sourceOf = (body: string) =>
   `${/\p{Script=Han}/u.test(body) ? '2027年工会工作计划' : 'Work plan 2027'}\n${body.replaceAll('¶', '\n')}`
@@ -36,6 +46,10 @@ describe('[R21] position', () => {
   test.each([
     ['一、工作目标¶1、续签集体合同¶2、发展会员20人', ['续签集体合同', '发展会员20人']],
     ['Aims¶- Make the hall warmer¶- Find a secretary', ['Make the hall warmer', 'Find a secretary']],
+    [
+      'This season¶- Recruit 12 members¶- Keep the nets mended',
+      ['Recruit 12 members', 'Keep the nets mended'],
+    ],
     ['what we want:¶tidier borders¶a new shed¶¶see you all soon', ['tidier borders', 'a new shed']],
   ])('makes a goal of each aim in %s', (body, goals) => {
     expect(imported(body).plan.goals.map(({ quote }) => quote)).toEqual(goals)
@@ -45,6 +59,7 @@ describe('[R21] position', () => {
     ['May: Plant sale. Priya and Dev. Bring pots.', [[5]]],
     ['4月：春游。自带午餐。', [[4]]],
     ['4月：春游；棋赛', [[4], [4]]],
+    ['目标：入会率100%¶¶1.慰问 1月 900元¶2.棋赛 3月 500元¶3.体检 9月 8000元', [[1], [3], [9]]],
     ['3月份植树¶4月份先不安排¶5月份棋赛', [[3], [5]]],
     ['May: Fair. Prizes £50; tickets should bring in £200.', [[5]]],
     ['3月¶植树¶9月¶体检¶每月：生日蛋糕券', [[3], [9], []]],
@@ -100,6 +115,13 @@ describe('[R22] the money of a task', () => {
     ['宣传12351热线', null],
     ['Put up the lights on the green (£300)', 300],
     ['Paint the pump and the old railings £220 Dev', 220],
+    ['秋游，车1600饭2400', 4000],
+    ['买风扇和水壶，450加300', 750],
+    ['看演出 80张票 60一张', 4800],
+    ['Fun run. permit 150 first aid 300 medals 250', 700],
+    ['Party, presents 20 x £5 plus 40 for food', 140],
+    ['Order caps - 30 @ 12 bucks', 360],
+    ['走访120户', null],
     ['Train 30 stewards', null],
   ])('%s costs %s', (line, cost) => {
     const month = /\p{Script=Han}/u.test(line) ? '6月' : 'June'
@@ -110,6 +132,8 @@ describe('[R22] the money of a task', () => {
     ['6月¶走访，争取上级补助4000', { rows: [null], dashed: [4000] }],
     ['6月¶助学，去年8000，今年1万', { rows: [10000], dashed: [8000] }],
     ['June¶Fair. About £600, hoping to make £900', { rows: [600], income: [900] }],
+    ['6月¶买花 400够了', { rows: [null], dashed: [400] }],
+    ['6月¶看电影 本来说一人90，共40人', { rows: [null], dashed: [3600] }],
     ['June¶Meet in Room 104', { rows: [null], dashed: [104] }],
     ['7-9月¶送清凉 每月4000', { rows: [12000] }],
     ['6月¶球赛 每人60', { rows: [null], dashed: [60] }],
@@ -180,6 +204,15 @@ describe('[R22] the lines of a budget', () => {
     expect(moneyOf(text)).toEqual({ rows: [null, null], costs: [500, 40], income: [], dashed: [900] })
   })
 
+  test.each([
+    ['一、经费预算¶1.蛋糕券，40人×300元，计12000元；¶2.报刊500元。', [12000, 500]],
+    ['一、经费预算¶社团：4个，各1500¶报刊 500¶全年控制在2万以内', [6000, 500]],
+    ['一、经费预算¶全年预计收入28万元，支出预算26万元。另列支：¶报刊 500', [500]],
+    ['¶Costs¶Mowing, $100 monthly ($1,200 annually)¶Books: $300 in each term', [1200]],
+  ])('%s counts each cost once, and no total', (body, costs) =>
+    expect(moneyOf(imported(body))).toMatchObject({ rows: [], costs }),
+  )
+
   test('the parts of a total are its costs', () => {
     expect(
       moneyOf(imported('一、经费预算¶经费共6万，其中体检20800，教工之家1.2万，慰问27200')).costs,
@@ -199,6 +232,9 @@ describe('[R17] a member whom a line names', () => {
     ['换灯，老左找人', ['左大为']],
     ['由陈晓燕同志负责', ['陈晓燕']],
     ['买书，晓燕', ['陈晓燕']],
+    ['刷墙，小左盯着', ['左大为']],
+    ['Mend the gate, Geoff', ['Geoffrey Lane']],
+    ['Mend the gate (D. Patel)', ['Dev Patel']],
     ['慰问王芳', []],
     ['王芳退休欢送会', []],
     ['精神文明 评比', []],

@@ -5,6 +5,7 @@ import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { type NewBlock, undatedItem } from '../items/monthRun.ts'
 import { isTitle } from '../front/sections.ts'
 import { goalsIn } from '../goals/goals.ts'
+import { looseMonths } from '../phrases/looseMonths.ts'
 import { TABLE, UNFINISHED } from '../text/lines.ts'
 import {
   isAboutAllMoney,
@@ -78,22 +79,24 @@ function scheduleLines(blocks: readonly NewBlock[], dated: readonly boolean[]): 
   })
 }
 
-/** Whether each line is in a list of prices, which is a budget under any heading. One of its lines is surely a cost. */
-function priceLists(
+type LineTest = (block: NewBlock, at: number) => boolean
+
+/** Whether each line is in a run of lines that `fit`, one of which `isSure`. The others are then of its kind, under any heading. */
+function inListOf(
   blocks: readonly NewBlock[],
-  mayBeCost: (block: NewBlock, at: number) => boolean,
+  fits: LineTest,
+  isSure: (block: NewBlock) => boolean,
 ): boolean[] {
-  const lines = blocks.map((block, at) => ({
-    block,
-    hasSum: mayBeCost(block, at) && isPricedLine(block.text, true),
-  }))
-  return splitRuns(lines, (next, last) => next.hasSum && last.hasSum && !hasBlankAbove(next.block)).flatMap(
+  const lines = blocks.map((block, at) => ({ block, isFit: fits(block, at) }))
+  return splitRuns(lines, (next, last) => next.isFit && last.isFit && !hasBlankAbove(next.block)).flatMap(
     (run) => {
-      const isList = run.length > 1 && run.some(({ block }) => isPricedLine(block.text))
+      const isList = run.length > 1 && run.some(({ block }) => isSure(block))
       return run.map(() => isList)
     },
   )
 }
+
+const hasBullet = (block: NewBlock): boolean => /^[^\p{L}\p{N}(（]+$/u.test(partsOf(block).number)
 
 export const decideRows: DecideRows = (classified, isFixed) => {
   const blocks = releaseFollowers(joinSentences(classified))
@@ -107,7 +110,17 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     !isTitle(block.text)
   const dated = blocks.map((block, at) => isFree(block, at) && hasDateAndWork(block.text))
   const isInSchedule = scheduleLines(blocks, dated)
-  const isInPrices = priceLists(blocks, (block, at) => isFree(block, at) && !dated[at])
+  const isUndated: LineTest = (block, at) => isFree(block, at) && !dated[at]
+  const isInPrices = inListOf(
+    blocks,
+    (block, at) => isUndated(block, at) && isPricedLine(block.text, true),
+    ({ text }) => isPricedLine(text),
+  )
+  const isAmongGoals = inListOf(
+    blocks,
+    (block, at) => isUndated(block, at) && hasBullet(block),
+    ({ kind, text }) => kind === 'goal' || goalsIn(text).length > 0,
+  )
   let [list, section] = ['other', 'other'] as [ListOf, ListOf]
   let [hasLines, hasTasks, hasColumns] = [false, false, false]
   return blocks.map((block, at): NewBlock => {
@@ -134,7 +147,8 @@ export const decideRows: DecideRows = (classified, isFixed) => {
       return block
     }
     // A blank line ends a list of aims, unless its numbers go on.
-    if (hasLines && list === 'aims' && hasBlankAbove(block) && !partsOf(block).number) list = 'other'
+    const goesOn = partsOf(block).number !== '' && partsOf(blocks[at - 1] ?? block).number !== ''
+    if (hasLines && list === 'aims' && hasBlankAbove(block) && !goesOn) list = 'other'
     hasLines = true
     if (hasColumns || /[\t|｜]/u.test(text)) return block
     if (kind === 'monthlyItem') {
@@ -155,9 +169,21 @@ export const decideRows: DecideRows = (classified, isFixed) => {
       return { kind: 'paragraph', lead: block.lead, text: (block.number ?? '') + text, row: 'cost' }
     if (kind === 'goal') return list === 'aims' || isListLine(text) ? asGoal(block) : block
     hasTasks ||= text === TABLE
+    // The sentences of a budget explain its figures, and set no goal.
+    const isBudget = list === 'costs' || list === 'income'
+    if (
+      isBudget &&
+      kind === 'paragraph' &&
+      !isFree(block, at) &&
+      /[。，]/u.test(text) &&
+      !isFieldLine(text) &&
+      looseMonths(text).length === 0
+    )
+      return decided(block, 'none')
     if (!isFree(block, at) || !startsLine(block) || list === 'past' || list === 'prose') return block
     if (list === 'aims' ? !text.endsWith(UNFINISHED) || lineMarkerOf(text) !== '' : isAim(text))
       return asGoal(block)
+    if (isAmongGoals[at] && list === 'other' && !hasTasks) return asGoal(block)
     if (list === 'income' || list === 'costs')
       return isPricedLine(text, true) ? decided(block, list === 'costs' ? 'cost' : list) : block
     return hasTasks && (isInPrices[at] || isPricedLine(text)) ? decided(block, 'cost') : block

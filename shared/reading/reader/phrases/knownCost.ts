@@ -176,6 +176,7 @@ export function isUngoverned(lead: string, sum: string, after: string): boolean 
   const isAlone = !/\p{L}/u.test(clause)
   const name = (isAlone ? (lead.split(NAME_END).findLast((one) => /\p{L}/u.test(one)) ?? '') : clause)
     .replace(LEAD_IN, '')
+    .replace(/^\s*(?:加|plus |and )/u, '')
     .replace(/(?:共计?|大概|预计)?[\s\p{P}]*$/u, '')
     .trim()
   if (THRESHOLD.test(sum) || SEEKS_MONEY.test(isAlone ? lead : clause) || /^退/u.test(name)) return false

@@ -22,10 +22,12 @@ const IN_CODE_AFTER = /^(?:[%‰°]|[.:/-]\d|(?![x])\p{Script=Latin})/u
 /** What may follow a price in its clause. Any other word is what the figure counts. */
 const AFTER_PRICE = withFlags(
   'i',
-  pattern`^(?:$|[^\p{L} ]| +(?:$|[^a-z])|${words`左右 上下 以[内下] 吧 算 整 就`}| ${words`and plus for or each apiece per x i so max`}\b)`,
+  pattern`^(?:$|[^\p{L} ]| +(?:$|[^a-z])|${words`一[人个张次场份件套] 左右 上下 以[内下] 吧 算 整 就`}| ${words`and plus for or each apiece per x i so max`}\b)`,
 )
+/** 车1800饭3400, "permit 200 medals 600": the next name and its price follow at once. */
+const NEXT_PRICE = /^(?:\p{Script=Han}{1,4}|(?: [a-z]+){1,2} )\d{2,}0(?![\d%])/iu
 /** The words of a Chinese count. Without one, 一 is mostly part of another word. */
-const COUNTER = /^[个人名位户家份件本套台辆桌间张箱盒幅次期场批天晚]/u
+const COUNTER = /^[个人名位户家份件本套台辆桌间张箱盒幅次期场批天晚号室楼米斤吨亩平余多]/u
 
 /** A smaller bare figure is more often a number of something. */
 const MIN_PRICE = 20
@@ -52,9 +54,12 @@ export function bareFiguresIn(written: string, taken: readonly Span[]): { prices
     if (IN_CODE_AFTER.test(after) || isYear(figure) || isTelephone(figure)) continue
     const isChinese = !/[\da-z]/iu.test(figure)
     const hasScale = /.[百千万]|\d[kw]$/iu.test(figure)
-    const isApart = spoken !== undefined || AFTER_PRICE.test(after)
+    const isRoundPrice = /^\d{2,}0$/u.test(figure) && !COUNTER.test(after)
+    const isApart =
+      spoken !== undefined || AFTER_PRICE.test(after) || (isRoundPrice && NEXT_PRICE.test(after))
     const amount = parseMoney(figure) && (parseMoney(bound + figure) ?? parseMoney(figure))
-    const mayBeMoney = amount && amount.value >= MIN_PRICE && (hasScale || /^\d/u.test(figure))
+    const mayBeMoney =
+      amount && (spoken !== undefined || amount.value >= MIN_PRICE) && (hasScale || /^\d/u.test(figure))
     const isMultiplied = /^ ?[×x*@] ?\p{Sc}?\d/iu.test(after)
     const value = numberOf(figure)
     if (mayBeMoney && isApart && !isMultiplied) {
@@ -64,7 +69,8 @@ export function bareFiguresIn(written: string, taken: readonly Span[]): { prices
       const noun = /^个?(\p{Script=Han})|^ ([a-z]+)/iu.exec(after)
       counts.push({ ...own, value, noun: noun?.[1] ?? noun?.[2] ?? '' })
       const countsNothing =
-        !noun?.[1] && !/^(?: [a-z]+){0,1} [a-z]+s\b|^ (?:people|children|at|of)\b/iu.test(after)
+        (!noun?.[1] || isRoundPrice) &&
+        !/^(?: [a-z]+){0,1} [a-z]+s\b|^ (?:people|children|at|of)\b/iu.test(after)
       if (mayBeMoney && value >= MIN_OFFERED && countsNothing && !isMultiplied)
         prices.push({ ...span, amount, role: 'sum', isDoubtful: true })
     }

@@ -18,6 +18,7 @@ import { add } from './add.ts'
 import { bareFiguresIn } from './figures.ts'
 import type { Shape } from './found.ts'
 import { type LineSum, sumsOf, valuesOf } from './lineSums.ts'
+import { namesOnlyMoney } from './stated.ts'
 import { withRates, type WorkedPrice } from './rates.ts'
 
 /** Money that comes in. */
@@ -35,14 +36,14 @@ export const LIMIT = withFlags(
 /** A figure that has been replaced, or is another year's. */
 const FORMER = withFlags(
   'i',
-  /[去上往前]一?[年次届](?!级)|原[来价]/u,
+  /[去上往前]一?[年次届](?!级)|[原本]来|原价/u,
   /\b(?:last (?:year|yr|time|season|term)|(?:up|down) from|was|quoted|raised|made|lost)\b/u,
 )
 /** The money may go either way: 报名费50, tickets $8. A purchase pays and an entry is a fee, so those are no such sign. */
 const EITHER_WAY = withFlags(
   'i',
   pattern`${COMES_IN}(?<!pay|entry)`,
-  /[返卖]了?$|出钱|\b(?:subs|gets|forecast|expected|pledges?|yield)\b/u,
+  /[返卖]$|[返卖]了|出钱|\b(?:subs|dues|gets|forecast|expected|pledges?|yield)\b/u,
 )
 
 const CLAUSE_END = /[，;。()]|,(?!\d)|\.(?:\s|\.|$)| [-–—] |——|(?<=\p{Script=Han}) (?=\p{Script=Han})/u
@@ -94,7 +95,24 @@ function isTaskPrice(written: string, price: WorkedPrice, previous?: Span, next?
   if (seeksMoney(note) || FORMER.test(note) || (next === undefined && COMES_IN.test(after))) return false
   if (price.isWorked || price.role === 'rate') return !seeksMoney(lead)
   if (price.amount.comparator === '>=' || isQualified(written, price)) return false
-  return isCost(written, price) || isUngoverned(lead, text.slice(price.start, price.end), after)
+  // 车1600饭2400: the words up to the next figure are its name.
+  const rest = next && price.amount.unit === '' && !CLAUSE_END.test(after) ? '' : after
+  return isCost(written, price) || isUngoverned(lead, text.slice(price.start, price.end), rest)
+}
+
+/** A budget line's sum is no cost of its own if it has no name, or is one of several that it does not count. */
+function shapeOfCost(
+  text: string,
+  { shape, sum: { title } }: LineSum,
+  price: WorkedPrice,
+  previous?: Span,
+): Shape {
+  // 全年控制在15万以内; 436人×300元，计130800元
+  if (title !== '' && namesOnlyMoney(`${plainForm(title)}经费`) && !price.isLabelled)
+    return previous ? 'part' : 'total'
+  const isRestated = previous !== undefined && /^\s*[（(]\P{L}*$/u.test(text.slice(previous.end, price.start))
+  const isForEach = shape === 'plain' && !price.isWorked && /^ \w+ each\b/iu.test(text.slice(price.end))
+  return isRestated || isForEach ? 'unclear' : shape
 }
 
 const valueOf = ({ sum: { amount } }: LineSum): number => ceilingOf(amount)
@@ -152,6 +170,7 @@ export const rowSums = memoizeWeak((block: LiveBlock): RowSum[] => {
     const isPrice = one.shape === 'plain' || one.shape === 'rate'
     if (row === 'task' && isPrice && !isTaskPrice(block.text, price, prices[at - 1], prices[at + 1]))
       one.shape = 'unclear'
+    if (row === 'cost' && isPrice) one.shape = shapeOfCost(block.text, one, price, prices[at - 1])
     // A goal's sum is its target, unless it is called a cost or is worked out.
     const isSpent = price.isWorked || BUDGET_WORD.test(clause) || isCost(block.text, price)
     if (row === 'goal' && (one.shape === 'income' || (one.shape === 'plain' && !isSpent)))
