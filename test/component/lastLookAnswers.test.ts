@@ -18,7 +18,8 @@ test('[V5] a budget that is pasted after the switch was set stops the vote until
   await adoption.openForm()
   const { form } = adoption
   await form.shows('The plan has two different totals')
-  expect(await form.root.locator('[type=submit]').isDisabled()).toBe(true)
+  await form.setMethod(/Already held/u)
+  expect(await form.adoptButton.isDisabled()).toBe(true)
   await form.item('two totals').click('The tasks come on top: £7,270')
   await expect.poll(() => editor.lines()).toContain('Total: £7,270')
   await form.click('Undo')

@@ -183,10 +183,10 @@ test('[soak] a sum that may be the budget is asked about once, and the head lead
     '2027年工作计划\n一、总体要求\n女工委全年预算1.5万元。\n二、月度安排\n三月份：\n1、春游（经费：3000元）',
   )
   const { table } = plan
-  await table.shows('1处待确认')
+  await table.hasCount('1笔未计入')
   await table.button('确认总预算').click()
-  await plan.press('Enter')
-  await plan.page.getByRole('menuitemradio', { name: '总预算' }).click()
+  await plan.chips.answer('女工委', '总预算')
+  await table.openTab()
   await expect.poll(() => table.total.textContent()).toBe('已安排 3,000元 / 总预算15,000元 还剩12,000元')
 })
 
