@@ -157,6 +157,8 @@ test.each(JOURNEYS)(
     await table.showText()
     await desk.restartOffline()
     await expect.poll(() => answers.undecided()).toHaveLength(1)
+    // The line menu loads with the chips.
+    await desk.chips.line(misread.balance).locator('.chip-asks').waitFor()
     await answers.setLine(misread.reminder, labels.plain)
     await answers.setLine(misread.task, labels.task)
     await answers.setLine(misread.goal, labels.goal)

@@ -19,12 +19,15 @@ test('[V5] a budget that is pasted after the switch was set stops the vote until
   const { form } = adoption
   await form.shows('The plan has two different totals')
   await form.setMethod(/Already held/u)
+  await form.setCounts({ Eligible: 5, Quorum: 3 })
+  await form.setUnanimous()
   expect(await form.adoptButton.isDisabled()).toBe(true)
   await form.item('two totals').click('The tasks come on top: £7,270')
   await expect.poll(() => editor.lines()).toContain('Total: £7,270')
   await form.click('Undo')
   await form.item('two totals').click('The tasks are in it: £6,700')
   await form.text('two different totals').waitFor({ state: 'detached' })
+  expect(await form.adoptButton.isDisabled()).toBe(false)
   await expect.poll(async () => (await storedPlan(plan)).budget?.costsIncludeEntries).toBe(true)
 })
 
