@@ -1,15 +1,15 @@
 import { type ReactNode, useState } from 'react'
 import type { Sum } from '#shared/plan/plan.ts'
+import { openQuestions } from '#shared/questions/questions.ts'
 import { sectionSums } from '#shared/writing/costs/sectionSums.ts'
 import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { MenuItem, MenuRadioGroup, MenuSeparator } from '../../ui/Menu.tsx'
 import { sumText } from '../fieldEditor/readingText.ts'
-import { askedIn } from '../table/review/asked.ts'
-import { questionPrompt } from '../table/review/questionPrompt.ts'
 import { AnswerMenu, type AnswerProps } from './AnswerMenu.tsx'
 import { giveAnswer, type Unanswered } from './giveAnswer.ts'
 import { answerWords } from './messages.ts'
+import { questionPrompt } from './questionPrompt.ts'
 import { SectionSumsDialog } from './SectionSumsDialog.tsx'
 import { sumAnswersFor, findSum, type SumAnswer, sumOperation } from './sums.ts'
 import { TypedSumForm } from './TypedSumForm.tsx'
@@ -25,6 +25,7 @@ export function SumMenu({ sum, ...props }: Props): ReactNode {
   const words = useMessages(answerWords)
   const [typed] = useState(() => typedPlanOf(editor.state))
   const [shown] = useState(() => typed && findSum(typed, sum))
+  const [questions] = useState(() => (typed ? openQuestions(typed) : []))
   const [step, setStep] = useState<'menu' | 'total' | 'section'>('menu')
   const [unanswered, setUnanswered] = useState<Unanswered | null>(null)
   const label = words.sumMenu(sum.quote)
@@ -66,7 +67,7 @@ export function SumMenu({ sum, ...props }: Props): ReactNode {
       )
     )
   }
-  const question = askedIn(typed).find(
+  const question = questions.find(
     ({ kind, block, start }) => kind === 'sum' && block === shown.sum.block && start === shown.sum.start,
   )
   const reason = question && questionPrompt(question)

@@ -72,10 +72,11 @@ test('[V5] freezing waits for open comments and conflicts', async () => {
   expect(await stage()).toBe('adopted')
 })
 
+const budget = (total: number): string =>
+  `2026年工作计划\n一、月度安排\n三月份：\n1、春游（经费：570元）\n二、经费预算\n1、保险：6000元\n2、场地：700元\n各项任务经费（见正文）：570元\n合计：${total}元`
+
 test('[V5] a text with two totals reaches no vote', async () => {
   const { chair, voters, expectRefusal } = await committee()
-  const budget = (total: number): string =>
-    `2026年工作计划\n一、月度安排\n三月份：\n1、春游（经费：570元）\n二、经费预算\n1、保险：6000元\n2、场地：700元\n各项任务经费（见正文）：570元\n合计：${total}元`
   const plan = await chair.plan(budget(6700))
   await expectRefusal('two-totals', () => adopt(chair, plan))
   await expectRefusal('two-totals', () => openBallot(chair, plan, voters))

@@ -7,7 +7,7 @@ import { usePlanLang } from '../../../ui/planLang.ts'
 import type { GridContext } from '../gridContext.ts'
 import { buttonsOf, pressAnswer } from './answers.ts'
 import { askedIn } from './asked.ts'
-import { questionPrompt } from './questionPrompt.ts'
+import { questionPrompt } from '../../answers/questionPrompt.ts'
 
 type Props = { grid: GridContext; onGo: (block: BlockId) => void }
 

@@ -16,7 +16,7 @@ import { commandWords } from '../commands/messages.ts'
 import { Refused, runCommand } from '../commands/runCommand.ts'
 import type { GridContext } from '../gridContext.ts'
 import { type Asked, askedIn } from './asked.ts'
-import { tableQuestionWords } from './messages.ts'
+import { tableQuestionWords } from '../../answers/questionMessages.ts'
 import { isAsWritten, noteLostDash, writeChoice } from './writeChoice.ts'
 
 export type AnswerButton = {

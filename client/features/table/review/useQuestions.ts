@@ -24,6 +24,13 @@ const NO_NOTES: NotesByRow = new Map()
 const answerIn = (note: Element | undefined): HTMLElement | null | undefined =>
   note?.querySelector<HTMLElement>('p + button') ?? note?.querySelector<HTMLElement>('button')
 
+const focusHead = (button: HTMLElement | null | undefined): boolean => {
+  button?.focus()
+  // The browser does not scroll to a question that lies under the sticky head.
+  button?.closest('.task-money')?.scrollIntoView({ block: 'center' })
+  return button != null
+}
+
 /** What the table asks, and the ways to it. A frozen plan asks nothing. */
 export function useQuestions(
   grid: GridContext,
@@ -37,12 +44,6 @@ export function useQuestions(
   const inTable = (selector: string): HTMLElement[] => [
     ...(root.current?.querySelectorAll<HTMLElement>(selector) ?? []),
   ]
-  const focusHead = (button: HTMLElement | null | undefined): boolean => {
-    button?.focus()
-    // The browser does not scroll to a question that lies under the sticky head.
-    button?.closest('.task-money')?.scrollIntoView({ block: 'center' })
-    return button != null
-  }
   const focusRow = (line: GridLine | undefined, column: CursorColumn = 'title'): boolean => {
     if (line) selection.moveTo({ ...line.place, column })
     return line !== undefined

@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages.ts'
+import { messages } from '../../i18n/messages.ts'
 
 /** "No more than £2,200" would not fit into a question. */
 const withoutBound = (sum: string): string => sum.replace(/^(?:[a-z]+ )+(?=\p{Sc})/iu, '')

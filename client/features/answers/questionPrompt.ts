@@ -1,9 +1,9 @@
 import type { Question } from '#shared/questions/question.ts'
 import { QUESTION_WORDS } from '#shared/questions/words.ts'
-import { messagesNow } from '../../../i18n/messages.ts'
-import { readingWords } from '../../../i18n/readings.ts'
-import { sumText } from '../../fieldEditor/readingText.ts'
-import { tableQuestionWords } from './messages.ts'
+import { messagesNow } from '../../i18n/messages.ts'
+import { readingWords } from '../../i18n/readings.ts'
+import { sumText } from '../fieldEditor/readingText.ts'
+import { tableQuestionWords } from './questionMessages.ts'
 
 /** What the table says beside a question's buttons. A sum's own button asks, so its text is only the reason, or ''. */
 export function questionPrompt(question: Question): string {
