@@ -49,7 +49,7 @@ test.each([
 
     const phone = await open(member, id, PHONE)
     await phone.restartOffline()
-    await phone.chips.set(...change)
+    await phone.chips.set(change[0], change[1], change[2])
     await phone.goOnline()
     await expect.poll(async () => totalBudget(await stored()).sums[0]?.items?.value).toBe(money.tasks)
     const plan = await stored()

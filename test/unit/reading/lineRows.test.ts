@@ -50,6 +50,7 @@ describe('[R21] position', () => {
       'This season¶- Recruit 12 members¶- Keep the nets mended',
       ['Recruit 12 members', 'Keep the nets mended'],
     ],
+    ['序号¶工作目标¶责任人¶1¶办好食堂¶何静', []],
     ['what we want:¶tidier borders¶a new shed¶¶see you all soon', ['tidier borders', 'a new shed']],
   ])('makes a goal of each aim in %s', (body, goals) => {
     expect(imported(body).plan.goals.map(({ quote }) => quote)).toEqual(goals)

@@ -123,7 +123,7 @@ const OWNER_COLUMN =
   /^(?:persons?|people|owners?|responsible(?: person)?|who|负责人|责任人|责任单位|责任部门)$/iu
 
 /** Whether the text has an owner column's name on its own line, as a table copied cell by cell does. */
-export const hasOwnerColumn = (lines: readonly SourceLine[]): boolean =>
+export const hasOwnerColumn = (lines: readonly Pick<SourceLine, 'text'>[]): boolean =>
   lines.some(({ text }) => text.length <= 20 && OWNER_COLUMN.test(toSimplified(text)))
 
 const ROLE_WORDS = words`

@@ -21,6 +21,7 @@ import {
   startsWithTime,
   type ListOf,
 } from './listLines.ts'
+import { hasOwnerColumn } from './lineKinds.ts'
 import { hasBlankAbove, joinSentences, releaseFollowers, startsLine } from './monthLines.ts'
 
 /** `isFixed` is for a line that the classifier knows to be no row, such as a signature or a part of last year's review. */
@@ -121,6 +122,8 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     (block, at) => isUndated(block, at) && hasBullet(block),
     ({ kind, text }) => kind === 'goal' || goalsIn(text).length > 0,
   )
+  // In a table that was copied cell by cell, 目标 is only a column's name.
+  const hasCellLines = hasOwnerColumn(blocks)
   let [list, section] = ['other', 'other'] as [ListOf, ListOf]
   let [hasLines, hasTasks, hasColumns] = [false, false, false]
   return blocks.map((block, at): NewBlock => {
@@ -181,8 +184,8 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     )
       return decided(block, 'none')
     if (!isFree(block, at) || !startsLine(block) || list === 'past' || list === 'prose') return block
-    if (list === 'aims' ? !text.endsWith(UNFINISHED) || lineMarkerOf(text) !== '' : isAim(text))
-      return asGoal(block)
+    const isPlainAim = /\p{L}/u.test(text) && !hasCellLines && !text.endsWith(UNFINISHED)
+    if (list === 'aims' ? isPlainAim || lineMarkerOf(text) !== '' : isAim(text)) return asGoal(block)
     if (isAmongGoals[at] && list === 'other' && !hasTasks) return asGoal(block)
     if (list === 'income' || list === 'costs')
       return isPricedLine(text, true) ? decided(block, list === 'costs' ? 'cost' : list) : block
