@@ -69,7 +69,7 @@ test('[T4] copied blocks get new ids when pasted', async () => {
   const { editor } = plan
   await editor.clickEnd('实现安全生产零事故')
   await plan.type('。')
-  await plan.pressTimes('Shift+ArrowUp', 3)
+  await plan.pressTimes('Shift+ArrowUp', 5)
   // The toolbar appears once the editor has seen the selection.
   await plan.link.addButton.waitFor()
   await plan.press('ControlOrMeta+c')

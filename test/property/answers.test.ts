@@ -3,6 +3,8 @@ import { expect } from 'vitest'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
 import { printDecision } from '#shared/plan/decisions/decisions.ts'
+import { decidedRole } from '#shared/plan/decisions/parts.ts'
+import { rowOffers } from '#shared/reading/table/rowOffers.ts'
 import { undoManagerOf } from '../../client/editor/yjs/binding.ts'
 import {
   answerLine,
@@ -53,6 +55,10 @@ type Subject = {
 }
 
 const EDITS = 12
+
+/** A typed paragraph only offers its row (R21). */
+const isOffered = (text: ReturnType<typeof textOf>, name: string): boolean =>
+  text.blocks.some((block) => rowOffers(text, block).some(({ quote }) => quote.includes(name)))
 
 class Script {
   readonly log: string[] = []
@@ -237,7 +243,7 @@ class Script {
         const role = roleOf(text, figure).replace('entry', 'cost')
         if (one.hasShared && role === 'asked: reworded') delete one.answer
         else if (answer) expect(role, name).toBe(answer)
-        else expect(text.front.decisions && role === 'leftOut', name).toBeFalsy()
+        else expect(decidedRole(sumWith(text, figure).sum, text.front.decisions), name).toBeUndefined()
         if (!answer && !isShared && !one.hasShared) expect(role, name).not.toBe('cost')
         continue
       }
@@ -247,7 +253,11 @@ class Script {
         delete one.answer
       else if (answer === 'plain') expect(rows, name).toEqual([])
       else if (answer) expect(said, name).toEqual([answer])
-      else expect([said, form === 'dated' && rows.length === 0], name).toEqual([[], false])
+      else
+        expect([said, form === 'dated' && rows.length === 0 && !isOffered(text, name)], name).toEqual([
+          [],
+          false,
+        ])
     }
   }
 

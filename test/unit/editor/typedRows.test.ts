@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { rowOffers } from '#shared/reading/table/rowOffers.ts'
 import { quoteSpan } from '#shared/reading/reader/entries.ts'
+import { answerSum, roleOf, textOf } from '../../harness/answers.ts'
 import { runOperations, typedPlanOf, watchLeftLines } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
 
@@ -27,7 +28,11 @@ function read(page: HeadlessEditor) {
   if (!typed) throw new Error('The reader has not loaded')
   const { goals, monthly, budget } = typed.plan
   const offers = typed.text.blocks.flatMap((block) => rowOffers(typed, block))
-  return { rows: [...goals, ...monthly].map(({ quote }) => quote), offers, sums: budget?.leftOut.length ?? 0 }
+  return {
+    rows: [...goals, ...monthly].map(({ quote }) => quote),
+    offers,
+    sums: budget?.leftOut.filter(({ isDecided }) => !isDecided).length ?? 0,
+  }
 }
 
 const PROSE = '每人发150元蛋糕券，本学期约26人过生日。'
@@ -51,6 +56,16 @@ test('[R21] a sum in a typed paragraph is not asked about, unless it looks like 
   const page = new HeadlessEditor()
   page.type(`一、主要措施\n${PROSE}\n`)
   expect(read(page)).toMatchObject({ rows: [], sums: 0 })
+})
+
+test('[R21] a typed sum that she called a cost stays one when its line grows into a sentence', () => {
+  const page = new HeadlessEditor()
+  page.type('一、指导思想\n水壶：429元。\n')
+  answerSum(page, 429, 'cost')
+  page.selectAfter('429元。')
+  page.type('旧的已经坏了，不能再用。')
+  page.leave()
+  expect(roleOf(textOf(page), 429)).toBe('cost')
 })
 
 test('[R21] imported prose keeps its rows when it is split, and pasted prose has them too', () => {

@@ -120,7 +120,7 @@ export const decideRows: DecideRows = (classified, isFixed) => {
   const isAmongGoals = inListOf(
     blocks,
     (block, at) => isUndated(block, at) && hasBullet(block),
-    ({ kind, text }) => kind === 'goal' || goalsIn(text).length > 0,
+    ({ kind, text }) => kind === 'goal' || (/\d/u.test(text) && goalsIn(text).length > 0),
   )
   // In a table that was copied cell by cell, 目标 is only a column's name.
   const hasCellLines = hasOwnerColumn(blocks)

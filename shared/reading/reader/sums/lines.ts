@@ -31,6 +31,8 @@ export type SumLine = {
   isRow: boolean
   /** What the line was decided to be. */
   row?: LineRow
+  /** It is a typed sentence that is no row, outside the sections about money. */
+  isProse?: boolean
 }
 
 const ROW_TOPICS: Partial<Record<LineRow, Topic>> = { cost: 'budget', income: 'income' }
@@ -176,11 +178,8 @@ class Place {
   }
 }
 
-/** In a typed sentence that is no row, other sums are only its words. */
-const mayBeCounted = ({ isSpent, shape }: FoundSum): boolean =>
-  shape === 'plain'
-    ? isSpent
-    : shape === 'total' || shape === 'subtotal' || shape === 'overall' || shape === 'part'
+const isSentence = (block: Block, sums: SumLine['sums']): boolean =>
+  /[，。；]|[,.;](?!\d)/u.test(block.text) && !isNameAndPrice({ blocks: [block], sums, isRow: false })
 
 /** `blocks` are without struck words, and without those that a merge left twice. */
 function findLines(plan: Outline, blocks: readonly Block[], currency: string): SumLine[] {
@@ -194,10 +193,8 @@ function findLines(plan: Outline, blocks: readonly Block[], currency: string): S
     const isDecided = row !== undefined && row !== 'none'
     const written = isRow ? [] : isDecided ? rowSums(block) : lineSums(block)
     const mayBeBare = written.length === 0 && !isRow && !isDecided && place.isBudget
-    const found = mayBeBare ? bareSum(block, place.unit, currency) : written
-    const isSentence =
-      row === 'none' && place.topic === 'none' && !block.marks && /[，。；]|[,.;](?!\d)/u.test(block.text)
-    const own = isSentence ? found.filter(mayBeCounted) : found
+    const own = mayBeBare ? bareSum(block, place.unit, currency) : written
+    const isProse = row === 'none' && place.topic === 'none' && !block.marks && isSentence(block, own)
     const section = block.kind === 'heading' ? sections.get(block.id) : undefined
     if (section)
       place.enterSection(section, block, isRow || own.some(({ shape }) => !mayBeBare || shape !== 'unclear'))
@@ -217,6 +214,7 @@ function findLines(plan: Outline, blocks: readonly Block[], currency: string): S
       isNested: place.sections.length > 0 && outer !== place.sections[0],
       isRow,
       ...(isDecided && { row }),
+      ...(isProse && { isProse }),
     }
     const rows = isRow ? tableAt(blocks, at) : [[block]]
     const sums = isRow
@@ -248,7 +246,11 @@ export function linesWithSums(plan: Outline, text: SumText): SumLine[] {
 const MAX_NAME_WORDS = 5
 
 /** Water: £650, 水费650元: a line or row that has one plain sum, and otherwise only a name. "We have £90." is a sentence. */
-export function isNameAndPrice({ blocks: [block], sums: [found, other], isRow }: SumLine): boolean {
+export function isNameAndPrice({
+  blocks: [block],
+  sums: [found, other],
+  isRow,
+}: Pick<SumLine, 'blocks' | 'sums' | 'isRow'>): boolean {
   if (!block || !found || other || found.shape !== 'plain' || found.sum.title === '') return false
   if (found.sum.amount.comparator === '<=' || found.sum.amount.comparator === '>=') return false
   if (isRow) return true

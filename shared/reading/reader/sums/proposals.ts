@@ -147,6 +147,12 @@ function proposeInRow(
   return row ? leftOut(shape) : undefined
 }
 
+/** In a typed sentence that is no row, other sums are only its words, and need no answer. */
+const mayBeCounted = ({ isSpent, shape }: Found): boolean =>
+  shape === 'plain'
+    ? isSpent
+    : shape === 'total' || shape === 'subtotal' || shape === 'overall' || shape === 'part'
+
 /** A member who counts a rate says that it is paid once: 每年500元. */
 const withoutRate = ({ per: _per, ...amount }: Amount): Amount => amount
 
@@ -207,7 +213,9 @@ export function openAccounts(
         : isIncome && line.isRow
           ? INCOME
           : line.row && (row || entries.length === 0) && proposeInRow(found, line, amount, row, goal)
-      const { role, reason } = asked ? leftOut(asked) : byRow || proposalFor(found, line, entries[0], goal)
+      const isWords = line.isProse === true && !asked && entries.length === 0 && !mayBeCounted(found)
+      const { role, reason } =
+        asked || isWords ? leftOut(asked ?? 'unclear') : byRow || proposalFor(found, line, entries[0], goal)
       return {
         found,
         line,
@@ -225,6 +233,7 @@ export function openAccounts(
         isDecided:
           decided !== undefined ||
           totalsIncome ||
+          isWords ||
           (goal !== undefined &&
             reason === 'target' &&
             (line.row === 'goal' || isAuthored(goal, line, decisions))),
