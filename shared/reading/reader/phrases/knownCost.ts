@@ -179,7 +179,7 @@ export function isUngoverned(lead: string, sum: string, after: string): boolean 
     .replace(/^\s*(?:加|plus |and )/u, '')
     .replace(/(?:共计?|大概|预计)?[\s\p{P}]*$/u, '')
     .trim()
-  if (THRESHOLD.test(sum) || SEEKS_MONEY.test(isAlone ? lead : clause) || /^退/u.test(name)) return false
+  if (THRESHOLD.test(sum) || SEEKS_MONEY.test(isAlone ? lead : clause) || name.startsWith('退')) return false
   // Only the end of a name says what its sum is.
   const head = /\p{Script=Han}{1,4}$|(?:\S+ )?\S+$/u.exec(name.slice(-40))?.[0] ?? ''
   if (NAMES_MONEY.test(head) && !/[门车]票$/u.test(name)) return false

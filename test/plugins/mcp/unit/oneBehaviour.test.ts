@@ -10,6 +10,7 @@ import { documentStateOf } from '../../../../server/library/state.ts'
 import { planScope } from '../../../../server/store/record/journal.ts'
 import { docOfLog } from '../../../../server/store/text/apply.ts'
 import { PlanId } from '#shared/plan/ids.ts'
+import { balanceLabelOf } from '#shared/reading/reader/sums/balanceLabels.ts'
 import { CommentFields } from '#shared/record/threads.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
@@ -59,6 +60,10 @@ function contentOf(doc: Y.Doc): object {
 }
 
 const linesOf = (doc: Y.Doc): string[] => linesIn(readText(blocksOfDoc(doc)))
+
+/** An answer follows its sum through two accepted suggestions, but is asked for again if both edits come at once (R19). */
+const withoutBalance = (lines: readonly string[]): string[] =>
+  lines.filter((line) => !balanceLabelOf(line.replace(/[：:].*/u, '')))
 
 function docOfDocument(document: PlanDocument): Y.Doc {
   const { id, updates } = documentStateOf(document).stored
@@ -149,7 +154,7 @@ async function open(chair: Visitor, source: string) {
       expect(frontOf(screen.doc), story).not.toEqual(frontOf(before))
       const suggesting = new HeadlessEditor(before, { isWordsOnly: true })
       runOperations(suggesting.editor, operationsOf(list))
-      expect(suggested, `MCP\n${story}`).toEqual(linesOf(suggesting.doc))
+      expect(withoutBalance(suggested), `MCP\n${story}`).toEqual(withoutBalance(linesOf(suggesting.doc)))
     }
     return []
   }
