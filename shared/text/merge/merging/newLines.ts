@@ -9,29 +9,39 @@ const listsOf = (body: Body): NumberedLine[][] => [
   ...new Set(numberedLines(listLinesOfBody(body)).map(({ list }) => list)),
 ]
 
-/** An entry that was alone shows no number, so its new neighbours have none to count on from. All become automatic. */
+/**
+ * An entry that was alone shows no number, so its new neighbours have none to count on from. All become automatic, unless
+ * the neighbours are meant to have no numbers.
+ */
 export function joinLoneEntries(before: Body, after: Body): Body {
   const old = new Map(listLinesOfBody(before).map((line) => [line.id, line]))
   const lines = listLinesOfBody(after)
   let start = 0
   const runs = Map.groupBy(lines.keys(), (index) => (at(lines, index).continuesRun ? start : (start = index)))
-  const joined = new Set(
-    [...runs.values()].flatMap((run) => {
-      const [only, other] = run.flatMap((index) => old.get(at(lines, index).id) ?? [])
-      const wasAlone = only?.source === 'automatic' && only.marker === '' && other === undefined
+  const numbers = new Map(
+    [...runs.values()].flatMap((run): [number, { number?: string }][] => {
+      const wasAlone = (index: number): boolean => {
+        const line = old.get(at(lines, index).id)
+        return line?.source === 'automatic' && line.marker === ''
+      }
+      const stored = run.filter((index) => at(lines, index).source === 'attribute')
+      const [lone, ...rest] = run.filter((index) => !stored.includes(index))
+      if (lone === undefined || stored.length === 0) return []
+      if (wasAlone(lone) && rest.length === 0 && stored.every((index) => !at(lines, index).marker))
+        return [[lone, { number: '' }]]
+      const [only, other] = run.filter((index) => old.has(at(lines, index).id))
       // A numbered paragraph above or below may be of the same list, which then has stored numbers.
       const isWhole = [at(run, 0) - 1, at(run, 0) + run.length].every(
         (index) => !lines[index]?.marker || lines[index].source !== 'text',
       )
-      return wasAlone && isWhole && run.length > 1
-        ? run.filter((index) => at(lines, index).source === 'attribute')
-        : []
+      const joins = only !== undefined && other === undefined && wasAlone(only) && isWhole
+      return joins ? stored.map((index) => [index, {}]) : []
     }),
   )
-  if (joined.size === 0) return after
+  if (numbers.size === 0) return after
   return after.map((node, index) => {
     const { number: _number, ...attrs } = node.attrs
-    return joined.has(index) ? { ...node, attrs } : node
+    return numbers.has(index) ? { ...node, attrs: { ...attrs, ...numbers.get(index) } } : node
   })
 }
 
