@@ -244,3 +244,21 @@ test('a bulleted line has its chips, and a table’s row has its kind and its op
   await rowsOf(plan).not.toContain('5 书展')
   await chips.offer.waitFor()
 })
+
+test('[R19] words that she made a task stay one when she retypes their end with an input method', async () => {
+  const plan = await mount('2027年工作计划\n一、主要措施\n多想办法，今年新建兴趣小组3个，让大家都有去处。')
+  const { editor, answers, page } = plan
+  await editor.selectAfter('多想办法，', '今年新建兴趣小组3个')
+  await answers.openAtCursor()
+  await answers.choose('工作')
+  await editor.selectAfter('兴趣小组', '3个')
+  for (const [letters, word] of [
+    ['si', '四'],
+    ['zhi', '支'],
+  ] as const) {
+    for (let count = 1; count <= letters.length; count++) await editor.compose(letters.slice(0, count))
+    await page.keyboard.insertText(word)
+  }
+  await expect.poll(() => editor.find('[data-read-as]').allTextContents()).toEqual(['今年新建兴趣小组四支'])
+  expect(await editor.content()).toContain('多想办法，今年新建兴趣小组四支，让大家都有去处。')
+})

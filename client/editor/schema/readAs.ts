@@ -1,11 +1,13 @@
 import { Mark } from '@tiptap/core'
 import { parseReadAs, READ_AS } from '#shared/plan/blocks/readAs.ts'
+import { retypeMarked } from '../input/retypeMarked.ts'
 
 /** What a member said some words are (shared/plan/blocks/readAs.ts). Typing after them does not extend it. */
 export const ReadAsMark = Mark.create({
   name: READ_AS,
   inclusive: false,
   keepOnSplit: false,
+  addProseMirrorPlugins: () => [retypeMarked()],
   addAttributes: () => ({
     as: { default: 'checked', parseHTML: () => null },
     months: { default: '', parseHTML: () => null },

@@ -108,6 +108,7 @@ export default function LastLookList(props: LastLookProps) {
   const [firstUnchanged] = unchanged
   const [firstDoubt] = doubts
   const [firstUnsettled] = review.unsettled
+  const [firstOffered] = review.offeredRows
   const [firstClutter] = clutter
   const [firstBlank] = blanks
   const isClean =
@@ -115,7 +116,7 @@ export default function LastLookList(props: LastLookProps) {
     !(firstClutter || splits || firstBlank || signingDate || endedIn || isEnding || isUntitled) &&
     contradictions.length + facts.length + doubts.length + others.length + unchanged.length === 0
   const fine = [
-    isClean && !firstUnsettled && words.clean,
+    isClean && !firstUnsettled && !firstOffered && words.clean,
     answered > 0 && unanswered === 0 && words.answered(answered),
     writers.length > 0 && away.length === 0 && words.writersHere,
   ].filter((part) => part !== false)
@@ -148,6 +149,11 @@ export default function LastLookList(props: LastLookProps) {
           ))}
         <ContradictionRow {...{ contradictions, editor, onGo, edit }} />
         <OfferRows {...{ offers, members, editor, onGo, edit }} />
+        {firstOffered && (
+          <LastLookRow tone="warn" action={goTo(words.show, firstOffered.block)}>
+            {words.offeredRows(review.offeredRows.length, lastLookExcerpt(firstOffered.quote))}
+          </LastLookRow>
+        )}
         <WorkRows {...{ questions, unowned, onTable, onGo }} />
         {internal.length > 0 && (
           <LastLookRow tone="warn" action={open(words.show, 'comments')}>

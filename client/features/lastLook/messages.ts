@@ -37,6 +37,8 @@ export const lastLookWords = messages({
       accepted: '已填入负责人。',
       declined: '负责人仍然空着。',
     },
+    offeredRows: (count: number, example: string) =>
+      `有 ${count} 处像是目标或工作，但不在任务表中，如“${example}”`,
     annex: '附件将印成这样',
     conflicts: (count: number) => `还有 ${count} 处“同时修改”没有确定，确定后才能定稿`,
     decide: '去确定',
@@ -177,6 +179,7 @@ export const lastLookWords = messages({
     join: 'Join',
     joined: 'Joined.',
     remove: 'Remove',
+    offeredRows: (count, example) => `The table lacks ${plural(count, 'possible row')}, such as “${example}”`,
     blanks: (example) => `Something is still to be filled in, such as “${example}”`,
     unsettled: (count, example) =>
       `${plural(count, 'fact')} of the revised text to confirm, such as “${example}”`,

@@ -18,7 +18,9 @@ import {
   type ProofKind,
 } from '#shared/reading/proofreading/finding.ts'
 import type { Contradiction } from '#shared/reading/proofreading/contradictions/contradictions.ts'
+import type { Reading } from '#shared/reading/reader/entries.ts'
 import { withoutStruck } from '#shared/reading/reader/text.ts'
+import { rowOffers } from '#shared/reading/table/rowOffers.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
@@ -42,6 +44,8 @@ export type TextReview = {
   /** The rows of the task table that have no owner. */
   unowned: readonly TaskRow[]
   offers: readonly OwnerOffer[]
+  /** What typed paragraphs only offer as goals or tasks. The annex will lack them. */
+  offeredRows: readonly Reading[]
   /** The warnings of a polished version that nobody has settled, each with a block to go to. */
   unsettled: readonly Pick<ProofPlace, 'block' | 'text'>[]
   clutter: readonly ProofPlace[]
@@ -116,6 +120,7 @@ export function reviewText(doc: Y.Doc, meetingDate: string, members: readonly st
     questions: places.questions,
     unowned: front.summary ? [] : table.rows.filter(({ entry }) => entry.owners.length === 0),
     offers: offeredOwners(reading, members, table.rows),
+    offeredRows: reading.text.blocks.flatMap((block) => rowOffers(reading, block)),
     unsettled: openWarnings(doc).flatMap((warning) => placeOfWarning(warning, blocks) ?? []),
     clutter: placesOf('clutter'),
     splits: proofs.find(({ kind }) => kind === 'split-sentence'),

@@ -1,8 +1,9 @@
 /** Which typed or edited lines are rows, and the members whom they name. */
 import { expect, test } from 'vitest'
+import { reviewText } from '#shared/documents/lastLook/lastLook.ts'
 import { rowOffers } from '#shared/reading/table/rowOffers.ts'
 import { quoteSpan } from '#shared/reading/reader/entries.ts'
-import { answerSum, roleOf, textOf } from '../../harness/answers.ts'
+import { answerLine, answerSum, retype, roleOf, textOf } from '../../harness/answers.ts'
 import { runOperations, typedPlanOf, watchLeftLines } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
 
@@ -43,6 +44,7 @@ test('[R21] a typed paragraph only offers its row, until she accepts or declines
     page.type(`一、主要措施\n今年力争发展会员20名，各分会要多想办法。\n`)
     const { rows, offers } = read(page)
     expect([rows, offers.map(({ quote }) => quote)]).toEqual([[], [expect.stringContaining('20名')]])
+    expect(reviewText(page.doc, '2027-01-08').offeredRows).toHaveLength(1)
     for (const offer of offers)
       runOperations(page.editor, [{ type, kind: 'goal', of: { block: offer.block, ...quoteSpan(offer) } }])
     expect(read(page)).toMatchObject({
@@ -67,6 +69,28 @@ test('[R21] a typed sum that she called a cost stays one when its line grows int
   page.leave()
   expect(roleOf(textOf(page), 429)).toBe('cost')
 })
+
+test.for([
+  ['多想办法，今年新建兴趣小组3个，让大家都有去处。', '今年新建兴趣小组3个', '3个', '4支'],
+  ['We meet often. We train 4 stewards, as Jo asked.', 'We train 4 stewards', 'stewards', 'new helpers'],
+] as const)(
+  '[R19] words that she made a task stay one when she retypes their end: %s',
+  ([line, words, old, now]) => {
+    for (const isSelected of [true, false]) {
+      const page = new HeadlessEditor(`2027年工作计划\n一、主要措施\n${line}`)
+      answerLine(page, words, 'monthlyItem', true)
+      if (isSelected) retype(page, old, now)
+      else {
+        page.selectAfter(old)
+        page.press(...Array.from(old, () => 'Backspace'))
+        page.type(now)
+      }
+      page.leave()
+      const { goals, monthly } = textOf(page).plan
+      expect([goals, monthly.map(({ quote }) => quote)]).toEqual([[], [words.replace(old, now)]])
+    }
+  },
+)
 
 test('[R21] imported prose keeps its rows when it is split, and pasted prose has them too', () => {
   const prose = '各分会4月组织健步走。工会7月开展高温慰问。'
