@@ -9,6 +9,8 @@ const PLAN =
 test('suggestions show whole figures, mark a moved item, and name the entry and its field', async () => {
   const plan = await mount(PLAN)
   const { comments, editor, suggesting } = plan
+  // Its label unfolds with the cursor in the line.
+  await editor.clickStart('举办讲座')
   await comments.suggest('8', '7')
   await comments.suggested('7,000元').waitFor()
   await comments.thread('讲座').shows('举办讲座，经费：8000元 → 7000元')

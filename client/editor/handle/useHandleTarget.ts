@@ -51,7 +51,8 @@ export function useHandleTarget(
     }
     const onTransaction = ({ transaction }: { transaction: Transaction }): void => {
       const { docChanged, selectionSet } = transaction
-      if (docChanged && isChangeOrigin(transaction) && id !== null) {
+      // Opening the menu leaves a typed line, which is then read and may change.
+      if (docChanged && (isPinned || isChangeOrigin(transaction)) && id !== null) {
         const index = indexById(editor, id)
         if (index === null) setTarget(NO_TARGET)
         else showNextFrame(() => rectOf(editor, index))

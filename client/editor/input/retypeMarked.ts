@@ -1,42 +1,54 @@
 /** Words that she types over the end of a `readAs` mark get that mark, although typing after it does not extend it. */
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
-import type { Mark } from '@tiptap/pm/model'
-import { type EditorState, Plugin, type Transaction } from '@tiptap/pm/state'
-import { ReplaceStep, type Step } from '@tiptap/pm/transform'
+import type { Mark, ResolvedPos } from '@tiptap/pm/model'
+import { type EditorState, Plugin, PluginKey, type Transaction } from '@tiptap/pm/state'
+import { ReplaceStep } from '@tiptap/pm/transform'
 import { READ_AS } from '#shared/plan/blocks/readAs.ts'
 
-/** A confirmation is only about the words that she saw. */
-const markIn = (marks: readonly Mark[] | null | undefined): Mark | undefined =>
-  marks?.find(({ type, attrs }) => type.name === READ_AS && attrs['as'] !== 'checked')
+/** Whether she is retyping, until she moves the cursor or ends the clause. */
+const key = new PluginKey<boolean>('retypeMarked')
 
-/** The mark that ends where the selection does, and has all of it. */
-function markEndingAt({ selection: { $from, $to, empty } }: EditorState): Mark | undefined {
-  const mark = markIn($to.nodeBefore?.marks)
-  if (!mark || mark.isInSet($to.nodeAfter?.marks ?? [])) return undefined
-  return empty || ($from.sameParent($to) && mark.isInSet($from.nodeAfter?.marks ?? [])) ? mark : undefined
+/** A confirmation is left out, because it is only about the words that she saw. */
+function markEndingAt({ nodeBefore, nodeAfter }: ResolvedPos): Mark | undefined {
+  const mark = nodeBefore?.marks.find(({ type, attrs }) => type.name === READ_AS && attrs['as'] !== 'checked')
+  return mark?.isInSet(nodeAfter?.marks ?? []) ? undefined : mark
 }
 
-function keepMark(first: Step | undefined, old: EditorState, state: EditorState): Transaction | null {
-  const [before, { $to, empty }] = [old.selection, state.selection]
-  const mark =
-    first instanceof ReplaceStep &&
-    first.to === before.to &&
-    empty &&
-    $to.start() === before.$to.start() &&
-    markEndingAt(old)
-  if (!mark || state.storedMarks?.includes(mark)) return null
-  const isRetyping = !before.empty || $to.pos < before.to || markIn(old.storedMarks)
-  if (!isRetyping) return null
-  const { tr } = state
-  if (!before.empty && $to.pos > before.from) tr.addMark(before.from, $to.pos, mark)
-  const last = tr.selection.$to.nodeBefore
-  // The next words get a stored mark, because adding one to them would end an input method's composition.
-  if (last && mark.isInSet(last.marks) && !/\p{P}$/u.test(last.textContent)) tr.setStoredMarks(last.marks)
-  return tr.docChanged || tr.storedMarksSet ? tr : null
+function keepMark(
+  [change]: readonly Transaction[],
+  old: EditorState,
+  state: EditorState,
+): Transaction | null {
+  const step = change?.steps[0]
+  if (!change || isChangeOrigin(change) || !(step instanceof ReplaceStep)) return null
+  const { from, to, slice } = step
+  const [$from, $to] = [old.doc.resolve(from), old.doc.resolve(to)]
+  const mark = to === old.selection.to && markEndingAt($to)
+  const end = from + slice.size
+  if (!mark || !$from.sameParent($to) || state.selection.from !== end || slice.openStart > 0) return null
+  if (from === to ? !key.getState(old) : !mark.isInSet($from.nodeAfter?.marks ?? [])) return null
+  const endsClause = /\p{P}$/u.test(slice.content.textBetween(0, slice.size))
+  return state.tr.addMark(from, end, mark).setMeta(key, !endsClause)
 }
 
-export const retypeMarked = (): Plugin =>
+export const retypeMarked = (): Plugin<boolean> =>
   new Plugin({
-    appendTransaction: (changes, old, state) =>
-      changes.some(isChangeOrigin) ? null : keepMark(changes[0]?.steps[0], old, state),
+    key,
+    state: {
+      init: (): boolean => false,
+      apply: (change, isRetyping, old) =>
+        (change.getMeta(key) as boolean | undefined) ??
+        (isRetyping && (change.docChanged || change.selection.eq(old.selection))),
+    },
+    appendTransaction: keepMark,
+    props: {
+      handleDOMEvents: {
+        // A composition must begin inside the mark's element, because moving it there would end it.
+        compositionstart({ state, dispatch }) {
+          const { $to } = state.selection
+          if (key.getState(state) && markEndingAt($to))
+            dispatch(state.tr.setStoredMarks($to.nodeBefore?.marks ?? null))
+        },
+      },
+    },
   })

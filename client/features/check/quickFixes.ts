@@ -24,7 +24,7 @@ const findBlocks = (editor: Editor, ids: ReadonlySet<BlockId>): PositionedNode[]
 
 /** 统一编号: gives the findings' blocks their due numbers, in one transaction that the editor does not renumber again. */
 export function renumberFindings(editor: Editor, findings: readonly Finding[]): void {
-  const transaction = editor.state.tr.setStoredMarks(null).setMeta(KEEPS_IDS, true)
+  const transaction = editor.state.tr.setMeta(KEEPS_IDS, true)
   const expected = new Map(
     findings.flatMap((one) => (one.kind === 'number-differs' ? [[one.block, one.drawn] as const] : [])),
   )

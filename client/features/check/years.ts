@@ -15,8 +15,6 @@ export function yearChoices(quote: string, { plan, blocks }: ReadPlan, today = n
 export function writeYear(editor: Editor, quote: string, year: string): void {
   const mask = maskedYearIn(quote)?.mask.toLowerCase()
   const { doc, tr } = editor.state
-  // A year takes the formats of its own place, and not those that wait at the cursor.
-  tr.setStoredMarks(null)
   doc.descendants((node, at) => {
     if (!node.isTextblock) return true
     const text = node.textBetween(0, node.content.size, undefined, '\n')

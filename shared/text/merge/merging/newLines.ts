@@ -18,12 +18,12 @@ export function joinLoneEntries(before: Body, after: Body): Body {
   const lines = listLinesOfBody(after)
   let start = 0
   const runs = Map.groupBy(lines.keys(), (index) => (at(lines, index).continuesRun ? start : (start = index)))
+  const wasAlone = (index: number): boolean => {
+    const line = old.get(at(lines, index).id)
+    return line?.source === 'automatic' && line.marker === ''
+  }
   const numbers = new Map(
     [...runs.values()].flatMap((run): [number, { number?: string }][] => {
-      const wasAlone = (index: number): boolean => {
-        const line = old.get(at(lines, index).id)
-        return line?.source === 'automatic' && line.marker === ''
-      }
       const stored = run.filter((index) => at(lines, index).source === 'attribute')
       const [lone, ...rest] = run.filter((index) => !stored.includes(index))
       if (lone === undefined || stored.length === 0) return []
