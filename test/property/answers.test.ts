@@ -2,6 +2,7 @@
 import { expect } from 'vitest'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
+import { lineRowOf } from '#shared/plan/blocks/row.ts'
 import { printDecision } from '#shared/plan/decisions/decisions.ts'
 import { decidedRole } from '#shared/plan/decisions/parts.ts'
 import { rowOffers } from '#shared/reading/table/rowOffers.ts'
@@ -10,6 +11,7 @@ import {
   answerLine,
   answerSum,
   apart,
+  kindsOf,
   operate,
   retype,
   roleOf,
@@ -239,12 +241,15 @@ class Script {
       const { form, name, figure, answer } = one
       const isShared = this.mates(this.page, one).length > 1
       one.hasShared ||= isShared
+      // A line that arrives among tasks is a row by its position (R21).
+      const block = text.blocks.find((each) => each.text.includes(name))
+      const position = block && lineRowOf(block)
       if (form === 'sum') {
         const role = roleOf(text, figure).replace('entry', 'cost')
         if (one.hasShared && role === 'asked: reworded') delete one.answer
         else if (answer) expect(role, name).toBe(answer)
         else expect(decidedRole(sumWith(text, figure).sum, text.front.decisions), name).toBeUndefined()
-        if (!answer && !isShared && !one.hasShared) expect(role, name).not.toBe('cost')
+        if (!answer && !one.hasShared && (position ?? 'none') === 'none') expect(role, name).not.toBe('cost')
         continue
       }
       const rows = rowsWith(text, name)
@@ -252,6 +257,8 @@ class Script {
       if (answer === 'plain' && one.hasShared && rows.some(({ doubt }) => doubt?.reason === 'reworded'))
         delete one.answer
       else if (answer === 'plain') expect(rows, name).toEqual([])
+      else if (answer === 'monthlyItem' && block?.kind === answer)
+        expect(kindsOf(text, name), name).toEqual([answer])
       else if (answer) expect(said, name).toEqual([answer])
       else
         expect([said, form === 'dated' && rows.length === 0 && !isOffered(text, name)], name).toEqual([
