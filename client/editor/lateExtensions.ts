@@ -13,11 +13,14 @@ export const LateExtensions = pluginExtension('lateExtensions', () => ({ key }))
  * They must have the default priority, and no schema, commands or storage.
  */
 export function addExtensions(editor: Editor, extensions: Extensions): void {
-  const { extensionManager, state, view } = editor
-  const at = state.plugins.findIndex(({ spec }) => spec.key === key)
+  const { extensionManager, view } = editor
+  const at = view.state.plugins.findIndex(({ spec }) => spec.key === key)
   if (at < 0) return
   const late = Object.create(extensionManager, {
     extensions: { value: extensions },
   }) as typeof extensionManager
+  // Any transaction reads a cursor move that the browser has not reported yet (localCursor.ts). Drawing would undo it.
+  view.dispatch(view.state.tr)
+  const { state } = view
   view.updateState(state.reconfigure({ plugins: state.plugins.toSpliced(at, 1, ...late.plugins) }))
 }
