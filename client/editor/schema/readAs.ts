@@ -1,6 +1,6 @@
 import { Mark } from '@tiptap/core'
 import { parseReadAs, READ_AS } from '#shared/plan/blocks/readAs.ts'
-import { retypeMarked } from '../input/retypeMarked.ts'
+import { retypeMarked } from './retypeMarked.ts'
 
 /** What a member said some words are (shared/plan/blocks/readAs.ts). Typing after them does not extend it. */
 export const ReadAsMark = Mark.create({
