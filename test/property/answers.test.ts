@@ -2,7 +2,7 @@
 import { expect } from 'vitest'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
-import { lineRowOf } from '#shared/plan/blocks/row.ts'
+import { lineRowOf } from '#shared/reading/reader/lines.ts'
 import { printDecision } from '#shared/plan/decisions/decisions.ts'
 import { decidedRole } from '#shared/plan/decisions/parts.ts'
 import { rowOffers } from '#shared/reading/table/rowOffers.ts'

@@ -4,6 +4,7 @@ import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { kindOf, overlap, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
+import { isPricedLine } from '#shared/reading/reader/lines.ts'
 import { monthHeadingOf } from '#shared/reading/reader/values.ts'
 import { signatureLines } from '#shared/reading/render/signatures.ts'
 import { type PlacedSum, sumsAt } from '#shared/writing/costs/sums.ts'
@@ -136,8 +137,18 @@ export function mayBeCost(typed: TypedPlanState, sums: readonly PlacedSum[]): bo
   )
 }
 
+/** A paragraph's figure without a currency is no sum until its line is a cost: 报刊 700. */
+function isPricedParagraph(typed: TypedPlanState, line: AnswerLine): boolean {
+  const [block] = blocksOfLine(typed, line.name.block)
+  return block?.kind === 'paragraph' && entriesIn(typed, line).length === 0 && isPricedLine(block.text)
+}
+
 export const offersCost = (typed: TypedPlanState, subject: AnswerSubject): boolean =>
-  bodyOf(subject).every((line) => mayBeCost(typed, sumsInLine(typed, line)))
+  bodyOf(subject).every(
+    (line) =>
+      mayBeCost(typed, sumsInLine(typed, line)) ||
+      (subject.scope !== 'words' && isPricedParagraph(typed, line)),
+  )
 
 /** Whether the writer does these operations without changing a word. */
 function keepsWords(typed: TypedPlanState, operations: readonly Operation[]): boolean {

@@ -12,6 +12,8 @@ import { sentencesIn, type Span } from './text/clauses.ts'
 type EntryMark = Mark & ReadAs
 type Kind = 'goal' | 'item'
 
+export const ROW_OF_MARK = { goal: 'goal', item: 'task', checked: undefined } as const
+
 export const entryMarksOf = ({ marks = [] }: Block): EntryMark[] =>
   marks.flatMap((mark) => (mark.name === READ_AS && mark.as !== 'checked' ? mark : []))
 
@@ -32,8 +34,9 @@ function withLineMark(block: Block, kind: Kind): Block {
   const own = lineMarkOf(block)
   if (own ? isWholeLine(text, { start: own.from, end: own.to }) : entryMarksOf(block).length > 0) return block
   const { as = kind, months = '' } = own ?? {}
-  // A sentence that has none of the mark is new, and may be another row.
-  const pieces = entryMarksOf(block).map(({ from, to }) => ({ start: from, end: to }))
+  // In prose, a sentence that has none of the mark is new, and may be another row.
+  const isProse = block.row !== ROW_OF_MARK[kind]
+  const pieces = isProse ? entryMarksOf(block).map(({ from, to }) => ({ start: from, end: to })) : []
   const touched = sentencesIn(text).filter((sentence) => pieces.some((piece) => overlap(piece, sentence)))
   const [from, to] = [
     Math.max(markerLength(text), touched[0]?.start ?? 0),

@@ -1,10 +1,10 @@
 /** Makes the reading of a line agree with what the line was decided to be. */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { lineRowOf } from '#shared/plan/blocks/row.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { isDoubtful } from './fields/doubts.ts'
 import type { Readings } from './fields/placed.ts'
 import { looseMonths } from './phrases/looseMonths.ts'
+import { lineRowOf } from './rowOfLine.ts'
 import { type RowSum, rowSums, totalOf } from './sums/rowSums.ts'
 
 /** The rate of a line with no other cost stays the row's amount, and the account says how often it is paid. */
@@ -40,13 +40,20 @@ const isFigureOfCost = ({ value }: Goal, costs: readonly RowSum[]): boolean =>
       (isWorked && sum.amount.value % value === 0 && sum.quote.includes(String(value))),
   )
 
-/** `plainGoal` is the line as a goal without a figure. An undecided line keeps its reading, and so does a paragraph whose list or heading makes it a row (`isPlaced`). */
-export function asLineRow<T extends Readings>(
-  written: Block,
-  found: T,
-  plainGoal: () => Goal,
-  isPlaced: boolean,
-): T {
+const withoutTarget = (goal: Goal, text: string): Goal => ({
+  ...goal,
+  start: 0,
+  quote: text,
+  metric: text,
+  comparator: '=',
+  value: null,
+  valueMax: null,
+  unit: null,
+  doubt: null,
+})
+
+/** An undecided line keeps its reading, and so does a paragraph whose list or heading makes it a row (`isPlaced`). */
+export function asLineRow<T extends Readings>(written: Block, found: T, isPlaced: boolean): T {
   const row = lineRowOf(written)
   if (row === undefined || written.cell || (row === 'none' && isPlaced)) return found
   if (row !== 'goal' && row !== 'task') return { ...found, goals: [], monthly: [] }
@@ -64,7 +71,11 @@ export function asLineRow<T extends Readings>(
     const goals = rowSums(block).length > 0 ? [] : found.goals
     return { ...found, goals, monthly, ...priceOf(costs) }
   }
-  const [first = plainGoal(), ...others] = found.goals.filter((goal) => !isFigureOfCost(goal, costs))
+  const [own] = found.goals
+  if (own === undefined) return found
+  const [first = withoutTarget(own, block.text), ...others] = found.goals.filter(
+    (goal) => !isFigureOfCost(goal, costs),
+  )
   return {
     ...found,
     goals: [{ ...first, ...(amount && { amount }) }, ...others],

@@ -38,6 +38,7 @@ import { peopleIn } from './phrases/people.ts'
 import type { Recurrence } from './phrases/recurrence.ts'
 import { toSimplified } from './text/toSimplified.ts'
 import { unwrap } from './repairs/wrappedLines.ts'
+import { isChosenRow } from './rowOfLine.ts'
 import { withSecondDates } from './secondDates.ts'
 import type { LiveBlock } from './text/struck.ts'
 import { goalLabelsIn, type Twin, twinsAmong } from './twins.ts'
@@ -122,7 +123,12 @@ const keepsTwins = (block: Block, context: BlockContext): boolean =>
 
 const findEntries = (block: Block, context: BlockContext, withTwins: boolean): Entries =>
   eventEntries(block, context) ??
-  withScopedFields(block, context, (own) => applyMarks(own, context, readText(own, context, withTwins)))
+  withScopedFields(block, context, (own) => {
+    if (!isChosenRow(own)) return applyMarks(own, context, readText(own, context, withTwins))
+    // The row that she chose takes its values from the one that the line's style gives.
+    const unmarked = readText({ ...own, marks: undefined }, context, withTwins)
+    return asLineRow(own, applyMarks(own, context, unmarked), false)
+  })
 
 /** A row's cell for owners comes before an answer. The writer reads a row's other cells with the same context. */
 const answersIn = ({ id }: Block, { cell, ownerAnswers = [] }: BlockContext): OwnerAnswer[] =>
@@ -235,14 +241,8 @@ function readText(block: Block, context: BlockContext, withTwins: boolean): Bloc
       fixed: [],
     }
   })
-  const plainGoal = (): Goal => ({
-    ...NO_FIGURE,
-    ...deadlineAndOwners(text),
-    block: id,
-    quote: written,
-    metric: written,
-  })
-  if (isGoal && goals.length === 0) goals.push(plainGoal())
+  if (isGoal && goals.length === 0)
+    goals.push({ ...NO_FIGURE, ...deadlineAndOwners(text), block: id, quote: written, metric: written })
 
   const monthly = items.map((reading): MonthlyItem => {
     const { start, end, ...fields } = reading
@@ -271,7 +271,7 @@ function readText(block: Block, context: BlockContext, withTwins: boolean): Bloc
   if (row !== null) return found
   const isPlaced =
     context.recurrence !== null || context.stageMonths.length > 0 || context.sectionKind === 'goals'
-  return asLineRow(block, found, plainGoal, isPlaced)
+  return asLineRow(block, found, isPlaced)
 }
 
 /** The sections around the work. */

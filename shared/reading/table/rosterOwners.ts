@@ -1,11 +1,11 @@
 /** The members who own a row because its line names them (RULES R17). They are stored as decisions, so the reader needs no roster. */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { lineRowOf } from '#shared/plan/blocks/row.ts'
 import { type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { type OwnerAnswer, ownerAnswersOf } from '#shared/plan/decisions/owners.ts'
 import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { answerFor, maskFields, type Reading } from '../reader/entries.ts'
+import { lineRowOf } from '../reader/lines.ts'
 import { namedMembers, type Roster } from './namedMembers.ts'
 
 export type { Roster }

@@ -1,9 +1,9 @@
 /** What the rules for prose see in a typed paragraph. It is no row until a member says so (RULES R21). */
 import { lineKind } from '#shared/plan/decisions/lines.ts'
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { lineRowOf } from '#shared/plan/blocks/row.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { type BlockContext, overlap, quoteSpan, readBlock, type Reading } from '../reader/entries.ts'
+import { lineRowOf } from '../reader/lines.ts'
 import type { PlanReading } from '../reader/read.ts'
 
 const readAsProse = memoizeWeak((block: Block) =>

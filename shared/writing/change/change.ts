@@ -8,7 +8,10 @@ import { withItem, withItemBeside, withoutBlock, withoutRow, withRow, withRowBes
 import { withMark, withWords } from '../fields/blockText.ts'
 
 /** `rows` is the number of rows that a merged cell covers. */
-export type Attributes = Pick<Block, 'months' | 'number' | 'monthHeading' | 'lead' | 'tail' | 'fix'> & {
+export type Attributes = Pick<
+  Block,
+  'months' | 'number' | 'monthHeading' | 'lead' | 'tail' | 'fix' | 'row'
+> & {
   rows?: number
 }
 

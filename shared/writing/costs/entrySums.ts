@@ -2,9 +2,11 @@
 import { ceilingOf } from '#shared/plan/plan.ts'
 import { decidedRole } from '#shared/plan/decisions/parts.ts'
 import { type EntryKind, kindOf, overlap, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
+import { isWholeLine } from '#shared/reading/reader/decisions.ts'
 import { formatAmount } from '#shared/reading/render/notes.ts'
 import { addEntry } from '../entries/addEntry.ts'
 import { changeKind, type ToEntry } from '../entries/changeKind.ts'
+import { decideLine } from '../entries/decideLine.ts'
 import { deleteEntry, dropEntry } from '../entries/deleteEntry.ts'
 import { blockWithFieldLines, writtenSpan } from '../entries/editEntry.ts'
 import { type Entry, entryIn, listedIn, placedOf, readingOf } from '../fields/entry.ts'
@@ -70,8 +72,21 @@ export function countAgain(copy: WorkingCopy, entry: Entry | null): void {
   if (own && (decidedRole(own.sum, decisions) ?? 'counted') !== 'counted') copy.decideSum(own.words, null)
 }
 
+/** All of a paragraph without a row becomes a line of a budget, if it then has a cost: 报刊 700. */
+function makeCostLine(copy: WorkingCopy, words: BlockSpan): boolean {
+  const { kind, text = '' } = copy.block(words.block) ?? {}
+  if (kind !== 'paragraph' || !isWholeLine(text, words) || copy.entriesIn(words.block).length > 0)
+    return false
+  return copy.attempt(() => {
+    decideLine(copy, words.block, 'cost')
+    const isCostLine = copy.block(words.block)?.row === 'cost'
+    return isCostLine && sumsOfBlock(copy.read(), words.block).some(({ role }) => role === 'cost')
+  })
+}
+
 /** The words stay, and the sum among them becomes a cost in place of the entry. */
 export function makeCost(copy: WorkingCopy, of: EntryRef | BlockSpan): OperationRefusal | null {
+  if (!('kind' in of) && makeCostLine(copy, of)) return null
   const entry = 'kind' in of ? entryIn(copy.first, of) : null
   const row = copy.first.blocks.find(({ id }) => id === of.block)?.cell
   const inRow = (): PlacedSum[] =>

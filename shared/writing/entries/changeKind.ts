@@ -15,6 +15,7 @@ import {
 } from '#shared/reading/reader/entries.ts'
 import { isWholeLine } from '#shared/reading/reader/decisions.ts'
 import { clausesOf, type Span } from '#shared/reading/reader/text.ts'
+import { countLineAgain, decideLine, isOneRow } from './decideLine.ts'
 import { writtenSpan } from './editEntry.ts'
 import { entryMark, lineMark } from '../fields/blockText.ts'
 import { placedOf } from '../fields/entry.ts'
@@ -36,6 +37,9 @@ function passageOf(copy: WorkingCopy, of: EntryRef | BlockSpan): BlockSpan | nul
   const own = entry && placedOf(entry)
   const words = entry && (own ? wordsOfEntry(entry, own) : entry.span)
   if (!words) return null
+  // A goal may quote only a clause of the line that it is.
+  if (isOneRow(copy.first.plan, entry.block))
+    return { block: entry.block.id, start: 0, end: copy.block(entry.block.id)?.text.length ?? 0 }
   // A clause before the entry that only names its owner is not a part of it.
   const start = Math.max(words.start, own?.start ?? 0)
   return { block: entry.block.id, ...writtenSpan(entry.block, { start, end: words.end }) }
@@ -96,10 +100,12 @@ function mark(copy: WorkingCopy, words: BlockSpan, kind: EntryKind, months?: rea
   const first = markerLength(text)
   const start = words.start < first && first < words.end ? first : words.start
   const { block, end } = words
-  const made = isWholeLine(text, words)
+  const isWhole = isWholeLine(text, words)
+  const made = isWhole
     ? lineMark(block, { start, end }, kind, months)
     : entryMark({ start, end }, kind, months)
   copy.apply({ type: 'mark', block, ...made })
+  if (isWhole) decideLine(copy, block, kind === 'goal' ? 'goal' : 'task')
 }
 
 /** Marks all of the entry that the words mean, if that gives one entry with its name and takes in no other. */
@@ -177,6 +183,7 @@ export function changeKind(copy: WorkingCopy, operation: ToEntry): OperationRefu
     (one) => kindOf(one.reading) !== kind && copy.follow(one) === undefined,
   )?.reading
   const now = copy.entriesIn(words.block).find((one) => isInWords(one) && kindOf(one.reading) === kind)
+  if (now && copy.block(words.block)?.row !== undefined) countLineAgain(copy, words)
   // Words that were dropped count again.
   if (now && decidedBlocks(copy.first.front.decisions, isDrop).has(words.block)) copy.decideRow(now, 'kept')
   if (replaced && now) {

@@ -67,8 +67,8 @@ function after(base: Base, client: number, edits: Edit[], isWordsOnly = false): 
 }
 
 /** A plan after edits that both members have. */
-export function shared(text: string, ...edits: Edit[]): Base {
-  const base = baseOf(planOf(text))
+export function shared(text: string | ReadText, ...edits: Edit[]): Base {
+  const base = baseOf(typeof text === 'string' ? planOf(text) : text)
   return { ...base, doc: after(base, 9, edits) }
 }
 

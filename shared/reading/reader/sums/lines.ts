@@ -1,11 +1,12 @@
 /** The lines and table rows that have sums, each with what its place in the plan says about them. */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { type LineRow, lineRowOf } from '#shared/plan/blocks/row.ts'
+import type { LineRow } from '#shared/plan/blocks/row.ts'
 import { cacheByInputs, memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import type { Plan, Section, SectionKind } from '#shared/plan/plan.ts'
 import { statedUnit } from '../tables/cells.ts'
 import { markerLength } from '../items/proseTask.ts'
 import type { Conventions } from '../phrases/conventions.ts'
+import { lineRowOf } from '../rowOfLine.ts'
 import { trimTrailing } from '../text/clauses.ts'
 import { withFlags } from '../text/patterns.ts'
 import { toSimplified } from '../text/toSimplified.ts'

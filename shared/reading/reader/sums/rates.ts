@@ -9,8 +9,8 @@ export type WorkedPrice = Price & { isWorked?: boolean }
 
 const RATE_BEFORE =
   /(?:每|(?<![第统唯])一)个?(?!共|下|起|定|般|直)(\p{Script=Han})[^\d，,。;\s]{0,3} ?$|(?:单价|人均|各):? ?$/u
-const RATE_AFTER =
-  /^(?:(?:\/|一(?=[人个张次场份件套]))(\p{Script=Han}|[a-z]+)| (?:each|apiece)\b| (?:an?|per) ([a-z]+))/iu
+const RATE_AFTER = /^(?:[/一](\p{Script=Han}|[a-z]+)| (?:each|apiece)\b| (?:an?|per) ([a-z]+))/iu
+const MEASURE_WORD = /[人个张次场份件套]/u
 /** These make a rate of a price only right after its count: 35 copies at, Three awards of, 56人×. */
 const AFTER_COUNT = /^(?:(?: [a-z-]+){0,4},? (?:at|@)| [a-z]+s of|\p{L}{0,2} ?[×x*]) ?$/iu
 const PERIOD = /^(?:个?月|季度?|年度?|month|quarter|year|annum)$/iu
@@ -20,13 +20,19 @@ const REACH = 40
 const countsSame = ({ noun }: Count, per: string): boolean =>
   noun !== '' && (noun.toLowerCase().startsWith(per.toLowerCase()) || (per === '人' && /[名位]/u.test(noun)))
 
+/** 一等奖 and 一季度 are the first of their kind. So 一 makes a rate only of a measure word, or of what the line counts. */
+const namesRate = ([words, per = '']: RegExpExecArray, counts: readonly Count[]): boolean =>
+  !words.startsWith('一') ||
+  MEASURE_WORD.test(words.slice(0, 2)) ||
+  counts.some((one) => one.value > 1 && countsSame(one, per))
+
 function withRate(text: string, price: Price, all: readonly Count[]): WorkedPrice {
   const { start, end, amount } = price
   const from = Math.max(0, start - REACH)
   const [lead, tail] = [
     RATE_BEFORE.exec(text.slice(from, start)),
     RATE_AFTER.exec(text.slice(end, end + REACH)),
-  ]
+  ].map((words) => (words && namesRate(words, all) ? words : null))
   const span = { start: lead ? from + lead.index : start, end: end + (tail?.[0].length ?? 0) }
   const counts = all.filter((one) => Number.isInteger(one.value) && !overlap(one, span))
   const factor = counts.findLast((one) => one.end <= start && AFTER_COUNT.test(text.slice(one.end, start)))

@@ -1,5 +1,4 @@
 /** The sums of a line that is known to be a row. Each is that row's cost, unless its own clause says otherwise. */
-import { lineRowOf } from '#shared/plan/blocks/row.ts'
 import { fieldsIn } from '#shared/plan/fields/fields.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
@@ -8,6 +7,7 @@ import { markerLength } from '../items/proseTask.ts'
 import { looseMonths } from '../phrases/looseMonths.ts'
 import { isUngoverned, seeksMoney } from '../phrases/knownCost.ts'
 import { COMES_IN, isCost, isQualified } from '../phrases/spending.ts'
+import { lineRowOf } from '../rowOfLine.ts'
 import type { Span } from '../text/clauses.ts'
 import { withFlags, pattern, words } from '../text/patterns.ts'
 import type { LiveBlock } from '../text/struck.ts'
@@ -67,7 +67,9 @@ function pricesIn(block: LiveBlock): WorkedPrice[] {
   const number = { start: 0, end: markerLength(text) }
   const { prices, counts } = bareFiguresIn(text, [...written, ...labelled, number])
   // A goal's bare figure is its target.
-  const all = [...written, ...(block.kind === 'goal' ? [] : prices)].toSorted((a, b) => a.start - b.start)
+  const all = [...written, ...(block.kind === 'goal' && lineRowOf(block) !== 'task' ? [] : prices)].toSorted(
+    (a, b) => a.start - b.start,
+  )
   return withRates(text, all, counts)
 }
 
@@ -157,7 +159,8 @@ export const hasBudgetLabel = (text: string): boolean => fieldsIn(text).some(({ 
 export type RowSum = LineSum & { isWorked: boolean }
 
 export const rowSums = memoizeWeak((block: LiveBlock): RowSum[] => {
-  const row = lineRowOf(block)
+  // A task that she makes a goal keeps its cost.
+  const row = block.kind === 'monthlyItem' && lineRowOf(block) ? 'task' : lineRowOf(block)
   const prices = pricesIn(block)
   const text = plainForm(block.text)
   const found = sumsOf(block, prices)
