@@ -92,7 +92,17 @@ describe('[R21] position', () => {
 
   test('leaves the rows and sums of a text that was stored without it', () => {
     const text = textOf(sourceOf('一、工作目标¶1、续签集体合同¶二、每月安排¶7月¶送清凉 2600'))
-    expect(moneyOf(text)).toEqual({ ...NONE, rows: [null] })
+    expect(moneyOf(text)).toEqual({ ...NONE, rows: [null], dashed: [2600] })
+  })
+
+  test.each([
+    ['cost', { rows: [4000] }],
+    ['income', { rows: [null], income: [4000] }],
+    ['leftOut', { rows: [null] }],
+  ] as const)('an older task has its newly found sum once she says %s', (as, money) => {
+    const text = textOf(sourceOf('二、每月安排¶7月¶慰问8户，每户500'))
+    const [sum] = text.plan.budget.leftOut
+    expect(moneyOf(written(text, { type: 'sum', sum, as }))).toEqual({ ...NONE, ...money })
   })
 })
 

@@ -199,7 +199,7 @@ export function sumAccountsOf(plan: Plan, text: SumText, decisions: Decisions = 
   const lines = linesWithSums(plan, text)
   const claims = claimsOf(plan, lines, withoutDuplicates(text))
   const all = openAccounts(plan, lines, claims, text.conventions.currency, decisions)
-  const accounts = all.filter(({ isAsked }) => !isAsked)
+  const accounts = all.filter(({ isAsked, isDecided, line }) => !isAsked && (isDecided || !line.isOffer))
   findStated(accounts, plan.period)
   settleParts(accounts)
   doubtLimits(accounts)

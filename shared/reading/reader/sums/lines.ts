@@ -13,7 +13,7 @@ import { toSimplified } from '../text/toSimplified.ts'
 import { MONEY_WORD, SPENDING_WORD } from '../values/budgetWords.ts'
 import { type FoundSum, INCOME, sumShapeOf } from './found.ts'
 import { bareSum, type LineSum, lineSums } from './lineSums.ts'
-import { rowSums } from './rowSums.ts'
+import { offeredSums, rowSums } from './rowSums.ts'
 import { sumCellsOf, type SumRow, tableSums } from './tableSums.ts'
 
 /** What the sums under a heading are: spending, income, another year's, or not known. */
@@ -34,6 +34,8 @@ export type SumLine = {
   row?: LineRow
   /** It is a typed sentence that is no row, outside the sections about money. */
   isProse?: boolean
+  /** It is an undecided task whose figures name no currency. They change nothing until a member answers. */
+  isOffer?: boolean
 }
 
 const ROW_TOPICS: Partial<Record<LineRow, Topic>> = { cost: 'budget', income: 'income' }
@@ -203,7 +205,9 @@ function findLines(plan: Outline, blocks: readonly Block[], currency: string): S
     const next = blocks[at + 1]
     const mayGiveUnit = place.topic !== 'none' || (next && (next.kind === 'cell' || hasCells(next)))
     if (!isRow && mayGiveUnit) place.unit = unitIn(block) ?? place.unit
-    if (!isRow && own.length === 0) continue
+    const offered = isRow || row || own.length > 0 || place.topic !== 'none' ? [] : offeredSums(block)
+    const isOffer = offered.length > 0 && !reviewed.has(block.id)
+    if (!isRow && own.length === 0 && !isOffer) continue
     const topic: Topic = reviewed.has(block.id) ? 'past' : ((row && ROW_TOPICS[row]) ?? place.topic)
     // A heading with a bare figure may have ended the budget section.
     if (mayBeBare && topic === 'none') continue
@@ -216,11 +220,12 @@ function findLines(plan: Outline, blocks: readonly Block[], currency: string): S
       isRow,
       ...(isDecided && { row }),
       ...(isProse && { isProse }),
+      ...(isOffer && { isOffer, row: 'task' as const }),
     }
     const rows = isRow ? tableAt(blocks, at) : [[block]]
     const sums = isRow
       ? cachedTableSums(rows, block, { unit, isBudget: topic !== 'none', period: plan.period })
-      : [own]
+      : [isOffer ? offered : own]
     for (const [index, cells] of rows.entries())
       if (sums[index]?.length) lines.push({ ...shared, blocks: cells, sums: sums[index] })
     at += Math.max(0, rows.flat().length - 1)

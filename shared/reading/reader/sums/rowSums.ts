@@ -187,6 +187,15 @@ export const rowSums = memoizeWeak((block: LiveBlock): RowSum[] => {
   return found.map((one, at) => Object.assign(one, { isWorked: prices[at]?.isWorked === true }))
 })
 
+/** The costs that an undecided task would have as a row, each in doubt: 送清凉 2600 in an older draft. */
+export const offeredSums = memoizeWeak((block: LiveBlock): RowSum[] =>
+  block.kind === 'monthlyItem' && /\d/u.test(block.text)
+    ? rowSums({ ...block, row: 'task' }).flatMap((one) =>
+        one.shape === 'plain' ? { ...one, shape: 'unclear' as const } : [],
+      )
+    : [],
+)
+
 /** What these amounts come to. Null if there are none, or they are in several currencies. A bare figure is in that of the others. */
 export function totalOf(amounts: readonly Amount[]): Amount | null {
   const units = amounts.flatMap(({ unit }) => unit || [])

@@ -62,6 +62,9 @@ function contentOf(doc: Y.Doc): object {
 const linesOf = (doc: Y.Doc): string[] => linesIn(readText(blocksOfDoc(doc)))
 
 /** An answer follows its sum through two accepted suggestions, but is asked for again if both edits come at once (R19). */
+const asksAgain = ({ plan }: ReadText): boolean =>
+  plan.budget?.leftOut.some(({ reason, isDecided }) => reason === 'reworded' && !isDecided) ?? false
+
 const withoutBalance = (lines: readonly string[]): string[] =>
   lines.filter((line) => !balanceLabelOf(line.replace(/[：:].*/u, '')))
 
@@ -154,7 +157,9 @@ async function open(chair: Visitor, source: string) {
       expect(frontOf(screen.doc), story).not.toEqual(frontOf(before))
       const suggesting = new HeadlessEditor(before, { isWordsOnly: true })
       runOperations(suggesting.editor, operationsOf(list))
-      expect(withoutBalance(suggested), `MCP\n${story}`).toEqual(withoutBalance(linesOf(suggesting.doc)))
+      const preview = readText(blocksOfDoc(suggesting.doc))
+      const settled = (lines: string[]): string[] => (asksAgain(preview) ? withoutBalance(lines) : lines)
+      expect(settled(suggested), `MCP\n${story}`).toEqual(settled(linesIn(preview)))
     }
     return []
   }
