@@ -149,7 +149,9 @@ export function makeEntry(
   const hasBudget = (reading: Reading | undefined): boolean =>
     reading?.amount?.value === sum.amount.value &&
     !('metric' in reading && reading.value === sum.amount.value)
-  if (copy.attempt(() => hasBudget(marked()?.reading))) {
+  const joinsGoals =
+    kind === 'goal' && line.topic === 'budget' && sum.title !== '' && !cost.isLabelled && !line.isRow
+  if (!joinsGoals && copy.attempt(() => hasBudget(marked()?.reading))) {
     copy.decideSum(cost.words, 'entry')
     return null
   }
