@@ -1,5 +1,6 @@
 /** Runs the writer's operations (shared/writing) on the editor's text. */
 import type { Editor } from '@tiptap/core'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { FRONT } from '#shared/text/schema.ts'
 import type { Change, Step } from '#shared/writing/change/change.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
@@ -11,6 +12,13 @@ import { bindingOf, undoManagerOf } from '../yjs/binding.ts'
 import { editDirectly } from '../yjs/editDirectly.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 import { reverseByMerge } from './mergeUndo.ts'
+
+declare module '@tiptap/core' {
+  interface EditorEvents {
+    /** She has chosen which row these lines are. */
+    rowsChosen: BlockId[]
+  }
+}
 
 /** The cursor goes to the end of the last new goal or item. */
 function selectNewEntry(editor: Editor, steps: readonly Step[]): void {
@@ -34,6 +42,10 @@ export function applyToEditor(editor: Editor, change: Change): void {
     reverseByMerge,
   )
   selectNewEntry(editor, change.steps)
+  const chosen = change.steps.flatMap((step) =>
+    step.type === 'set' && step.attributes.row ? step.block : [],
+  )
+  if (chosen.length > 0) editor.emit('rowsChosen', chosen)
 }
 
 /** Does the operations as one undo step. Returns those that were refused, by their index. */

@@ -1,4 +1,7 @@
-/** Once she has left a line that she typed, pasted or edited, stores that it is a row, and which members own it. */
+/**
+ * Once she has left a line that she typed, pasted or edited, stores that it is a row, and which members own it.
+ * A line that she makes a row gets its owners at once.
+ */
 import type { Editor } from '@tiptap/core'
 import type { Transaction } from '@tiptap/pm/state'
 import { hasDecisions } from '#shared/plan/decisions/decisions.ts'
@@ -66,10 +69,11 @@ export function watchLeftLines(editor: Editor, roster: () => Roster): () => void
     clearTimeout(timer)
     timer = setTimeout(store)
   }
+  const onChosen = (ids: readonly unknown[]): void => storeOwners(editor, new Set(ids), roster())
   // Losing the focus is a transaction too.
-  editor.on('transaction', onTransaction)
+  editor.on('transaction', onTransaction).on('rowsChosen', onChosen)
   return () => {
     clearTimeout(timer)
-    editor.off('transaction', onTransaction)
+    editor.off('transaction', onTransaction).off('rowsChosen', onChosen)
   }
 }

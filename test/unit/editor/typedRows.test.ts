@@ -24,6 +24,20 @@ test('[R17] a typed line is owned by the members whom it names, and 我 is its a
   stop()
 })
 
+test('[R21] a typed paragraph that she makes a task has its owner and its cost, until she undoes that', () => {
+  const page = new HeadlessEditor()
+  const stop = watchLeftLines(page.editor, () => ({ people: ['王芳', '李敏'] }))
+  page.type('一、指导思想\n修黑板，李敏，850\n')
+  const rows = () => textOf(page).plan.monthly.map(({ owners, amount }) => [owners, amount?.value])
+  expect(rows()).toEqual([])
+  answerLine(page, '修黑板', 'monthlyItem')
+  stop()
+  expect(rows()).toEqual([[['李敏'], 850]])
+  page.editor.commands.undo()
+  expect(textOf(page).blocks.map(({ row }) => row)).not.toContain('task')
+  expect(rows()).toEqual([])
+})
+
 function read(page: HeadlessEditor) {
   const typed = typedPlanOf(page.reopened().editor.state)
   if (!typed) throw new Error('The reader has not loaded')
