@@ -6,14 +6,25 @@ import { periodAfter } from '#shared/writing/period.ts'
 import { FOLLOWS_TEXT } from '../../sync/merge/origins.ts'
 import type { PlanReader } from './typedPlan.ts'
 
-/** Remembers each period that it replaces, so that undoing an edit of the title brings back the same months. */
-export function periodStorer(read: ReturnType<typeof makeReader>): PlanReader['storePeriod'] {
+/**
+ * Remembers each period that it replaces, so that undoing an edit of the title brings back the same months.
+ * `readText` gives the reading that the page shows.
+ */
+export function periodStorer(
+  read: ReturnType<typeof makeReader>,
+  readText: PlanReader['read'],
+): PlanReader['storePeriod'] {
   const replaced = new Map<string | undefined, StoredPeriod>()
-  return (doc, before, { blocks }) => {
+  return (doc, before, after) => {
     // The editor's copy of the front matter follows a moment later.
     const front = frontOf(doc)
     const stored = front.period
-    let next = periodAfter(before, { front, blocks }, read)
+    let next = periodAfter(before, { front, blocks: after.blocks }, (tried, blocks) =>
+      // Most edits leave the period alone. Each reading of its own would go through all rows again.
+      blocks === after.blocks && JSON.stringify(tried) === JSON.stringify(after.front)
+        ? readText(after)
+        : read(tried, blocks),
+    )
     if (stored && next && stored.basis !== next.basis) {
       replaced.set(stored.basis, stored)
       const earlier = replaced.get(next.basis)

@@ -73,7 +73,7 @@ export const ReaderExtension = Extension.create({
           }
         }
       },
-      storePeriod: periodStorer(read),
+      storePeriod: periodStorer(read, (text) => reader.read(text)),
       signatureLines,
       monthlessHeadings: (text) => monthlessHeadings(text.front, text.blocks, reader.read(text).plan),
     }

@@ -11,6 +11,7 @@ export const { setPeriod } = await import('../../../client/editor/commands/perio
 export const { insertBlocks } = await import('../../../client/editor/paste/insertBlocks.ts')
 export const { pasteFragment } = await import('../../../client/editor/paste/fragment.ts')
 export const { ReaderExtension } = await import('../../../client/editor/readings/reader.ts')
+export const { periodStorer } = await import('../../../client/editor/readings/periodStorer.ts')
 export const { periodKey } = await import('../../../client/editor/readings/keepPeriod.ts')
 export const { CarryAnswers, carrierKey } = await import('../../../client/editor/commands/carryAnswers.ts')
 export const { readPasted } = await import('../../../client/editor/paste/readPasted.ts')

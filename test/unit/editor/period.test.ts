@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import * as Y from 'yjs'
 import type { Plan } from '#shared/plan/plan.ts'
 import { draftNextYear } from '#shared/plugins/year/nextYear/draft.ts'
-import { readPlan } from '#shared/reading/reader/read.ts'
+import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { copyContent } from '#shared/text/copyContent.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
@@ -18,7 +18,7 @@ import { keepingPeriod } from '#shared/writing/period.ts'
 import { CHOSEN } from '../../../client/sync/merge/origins.ts'
 import { encodePlan } from '../../../server/features/import/importJobs.ts'
 import { testId } from '../../harness/ids.ts'
-import { restoreText, setPeriod } from '../../harness/merge/clientModules.ts'
+import { periodStorer, restoreText, setPeriod } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
 
 const TERM = `云杉小学2026—2027学年第二学期工会工作计划
@@ -386,4 +386,14 @@ describe('[R20] a title whose schedule has no month headings', () => {
     await type(text, '4月）', '请各组留意。')
     expect(periodOf(text.doc)).toBe('null null')
   })
+})
+
+test('an edit that leaves the period alone needs no reading but the one that the page shows', () => {
+  const doc = imported(TERM)
+  const { front, blocks } = blocksOfDoc(doc)
+  const shown = { blocks, ...makeReader()(front, blocks) }
+  const read = vi.fn<ReturnType<typeof makeReader>>(makeReader())
+  periodStorer(read, () => shown)(doc, shown, shown)
+  expect(read).not.toHaveBeenCalled()
+  expect(frontOf(doc).period).toEqual(front.period)
 })
