@@ -115,13 +115,18 @@ export function taskTableOf(plan: CostedPlan, blocks: readonly TableBlock[]): Ta
     const opened = sections.get(id)
     if (opened && opened.level <= Math.max(2, section?.level ?? Infinity)) section = opened
     if (!isFirst(block)) continue
-    for (const row of rowsOf(block))
+    // Not spread, which is slow after another property. This runs for all rows in each pause of typing.
+    for (const { kind, index, entry, cells } of rowsOf(block))
       rows.push({
-        key: `${id} ${row.kind} ${row.index}`,
-        ...row,
-        months: monthsOf(row.entry, term),
-        cost: costs.get(row.entry) ?? null,
-        leftOut: leftOut.get(row.entry) ?? null,
+        key: `${id} ${kind} ${index}`,
+        block: id,
+        kind,
+        index,
+        entry,
+        cells,
+        months: monthsOf(entry, term),
+        cost: costs.get(entry) ?? null,
+        leftOut: leftOut.get(entry) ?? null,
         section: section ?? null,
       })
   }
