@@ -8,6 +8,7 @@ import { boxOf } from '../pages/controls.ts'
 import type { Editor } from '../pages/editor.ts'
 import { ORIGIN } from './harness/backend.ts'
 import { mount, mountEmpty, mountNewPlan } from './harness/mount.ts'
+import { storedPlan } from './harness/table.ts'
 
 const MEASURES =
   '五、组织保障\n（一）加强领导\n成立由主席任组长的工作小组。\n（二）目标\n1、新发展会员20名。\n2、会员满意率达95%。'
@@ -326,4 +327,22 @@ test('[P7][T10] 200 million pasted characters are rejected by the editor and by 
   await editor.clickEnd('新建小组')
   await plan.type('还能写')
   await expect.poll(() => editor.content()).toContain('还能写')
+})
+
+test('a pasted table is mended as a file is, so its header of two rows tells income from spending', async () => {
+  const plan = await mountEmpty()
+  const rows = [
+    '<td rowspan="2">项目</td><td colspan="2">预算金额</td>',
+    '<td>收入</td><td>支出</td>',
+    '<td>会费</td><td>5000元</td><td></td>',
+    '<td>订报</td><td></td><td>700   元</td>',
+  ].map((cells) => `<tr>${cells}</tr>`)
+  const html = `<h1>2027年工会工作计划</h1><h2>一、经费预算</h2><table>${rows.join('')}</table>`
+  await plan.editor.paste({ text: '', html })
+  await expect
+    .poll(async () => {
+      const { income = [], costs = [] } = await storedPlan(plan)
+      return [income, costs].map((sums) => sums.map(({ amount }) => amount.value))
+    })
+    .toEqual([[5000], [700]])
 })

@@ -7,6 +7,7 @@ import { clutterIn } from '#shared/reading/inputs/clutter.ts'
 import { UnreadableFile } from '#shared/reading/inputs/decode.ts'
 import type { DocumentText } from '#shared/reading/inputs/docx/document.ts'
 import { textWithTables } from '#shared/reading/inputs/formats/delimited.ts'
+import { mended } from '#shared/reading/inputs/formats/mended.ts'
 import { withTabTables } from '#shared/reading/inputs/formats/tabTables.ts'
 import { type CharMarks, marksFromChars } from '#shared/reading/inputs/html/charMarks.ts'
 import { hasFormatting } from '#shared/reading/inputs/html/htmlMarks.ts'
@@ -54,11 +55,11 @@ function pastedDocument(source: string, html: string): DocumentText {
   const read = textWithTables(source)
   if (!read.ok) return formatted
   const cells = read.document.tables.flat(2).length
-  return cells > 0 && cells <= MAX_PASTED_CELLS ? read.document : formatted
+  return cells > 0 && cells <= MAX_PASTED_CELLS ? read.document : mended(formatted)
 }
 
 /** Turns tab-separated lines into tables. They stay lines if there are too many cells. */
-export function withPastedTables(document: DocumentText): DocumentText {
+function withTablesThatFit(document: DocumentText): DocumentText {
   try {
     const tabled = withTabTables(document)
     return tabled.tables.flat(2).length <= MAX_PASTED_CELLS ? tabled : document
@@ -67,6 +68,9 @@ export function withPastedTables(document: DocumentText): DocumentText {
     throw cause
   }
 }
+
+/** Finds a paste's tables and mends its layout, as an import does. */
+export const withPastedTables = (document: DocumentText): DocumentText => mended(withTablesThatFit(document))
 
 /** Reads a document as an import does. What the text could not take of an annex follows it, since a paste omits nothing. */
 export function pastedBlocks(document: DocumentText): { front: Front; blocks: Block[] } {
