@@ -70,7 +70,11 @@ function nodesOf(schema: Schema, { parts, blocks }: Revision, old: readonly Node
     const page: unknown = index === 0 ? old[0]?.attrs['page'] : null
     const attrs = { ...own?.attrs, id, level, lead, number, monthHeading, months: months.join(), page, row }
     const node = schema.node(kind, attrs, source.cut(start - origin, Math.min(end - origin, source.size)))
-    const hasSameWords = own?.type === node.type && own.textContent.trim() === node.textContent.trim()
+    // A stored marker has taken in the spaces after it, and would do so again at each reading.
+    const wordsOf = ({ textContent }: Node): string => (number ? textContent.trimEnd() : textContent.trim())
+    // A paragraph keeps its indent, which tells the next reading that it is a note.
+    const hasSameWords =
+      own && (own.type === node.type || isParagraph(node)) && wordsOf(own) === wordsOf(node)
     return hasSameWords ? node.copy(own.content) : node
   })
 }

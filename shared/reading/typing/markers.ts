@@ -10,6 +10,9 @@ import { type TypedPart, type ReadTypedPart, readTypedParts } from './parts.ts'
 
 const isSentence = (words: string): boolean => /[。.]$/u.test(words.trim())
 
+/** She sets a note below an entry. A single space is only a habit after a number. */
+const isIndented = (words: string): boolean => /^\s{2}/u.test(words)
+
 /** A remark must not become a row or a cost. But in a list of plain sentences it is one more, and so is a line that she inserts. */
 function closesList({ isClosing, isListed, line, words }: ReadTypedPart, above?: ReadTypedPart): boolean {
   if (!isClosing || (line?.keepsKind && line.supplied)) return false
@@ -99,6 +102,7 @@ export function readWithMarkers(parts: readonly TypedPart[]): ReadTypedPart[] {
       (above !== '' || isInserted || isFirst) &&
       !(typedNumber(words) ?? listMarker(words)) &&
       !isDetailLine(words) &&
+      !isIndented(words) &&
       !isFieldLine(words) &&
       !bodyText.has(part) &&
       !endsList(part, previous)

@@ -118,3 +118,20 @@ test('[R21] an older task is decided when she edits it, in the same undo step, a
   page.editor.commands.undo()
   expect([page.lines().includes('送清凉 2600'), amounts()]).toEqual([true, [undefined, undefined]])
 })
+
+test.each([
+  ['5月\n· 划船\n  租船在东门\n· 野餐\n', ['划船', '野餐']],
+  ['5月\n1、划船\n\u3000\u3000租船在东门\n2、野餐\n', [expect.stringMatching(/^划船/u), '野餐']],
+  ['May\n- Boat trip\n   meet at the pier\n- Picnic\n', ['Boat trip', 'Picnic']],
+])('a line that she indents below a listed task is its note, as in an import: %j', (text, rows) => {
+  const page = new HeadlessEditor()
+  page.type(text)
+  expect(read(page).rows).toEqual(rows)
+})
+
+test('a space that she types after a supplied bullet is kept once, however often the line is read', () => {
+  const page = new HeadlessEditor()
+  page.type('5月\n· 划船\n 野餐\n放风筝\n拔河\n')
+  expect(read(page).rows).toEqual(['划船', '野餐', '放风筝', '拔河'])
+  expect(page.listing().join()).not.toMatch(/ {3}/u)
+})
