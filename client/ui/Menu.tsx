@@ -15,6 +15,8 @@ type MenuProps = Pick<Base.Root.Props, 'open' | 'onOpenChange'> &
     align?: 'start' | 'end'
     /** Lower rows, for a long menu that is used with a mouse. */
     dense?: boolean
+    /** On a phone, it becomes a sheet at the bottom of the screen. */
+    sheet?: boolean
   }
 
 /** Its items are mounted only while it is open. */
@@ -23,6 +25,7 @@ export function Menu({
   anchor,
   align = 'end',
   dense = false,
+  sheet = false,
   open,
   onOpenChange,
   ...popup
@@ -31,7 +34,13 @@ export function Menu({
     <Base.Root open={open} onOpenChange={onOpenChange}>
       {trigger && <Base.Trigger render={trigger} />}
       <Base.Portal>
-        <Base.Positioner className="positioner" anchor={anchor} align={align} sideOffset={4}>
+        <Base.Positioner
+          className="positioner"
+          data-sheet={sheet}
+          anchor={anchor}
+          align={align}
+          sideOffset={4}
+        >
           <Base.Popup {...popup} className="popup menu" data-dense={dense} />
         </Base.Positioner>
       </Base.Portal>

@@ -36,6 +36,7 @@ export function AnswerMenu({ anchor, finalFocus, onClose, label, unanswered, chi
     <Menu
       open
       dense
+      sheet
       anchor={anchorRef}
       aria-label={label}
       finalFocus={finalFocus ?? (() => anchor)}
