@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { cell, docOfNodes, headerRow, item, node, row } from '../fixtures/formattedPlan.ts'
 import { violations } from '../harness/axe.ts'
 import { boxOf } from '../pages/controls.ts'
-import { mount, type MountedPlan, PHONE } from './harness/mount.ts'
+import { backend, mount, type MountedPlan, PHONE } from './harness/mount.ts'
 import { rowsOf, storedPlan } from './harness/table.ts'
 
 const TEXT = [
@@ -261,4 +261,28 @@ test('[R19] words that she made a task stay one when she retypes their end with 
   }
   await expect.poll(() => editor.find('[data-read-as]').allTextContents()).toEqual(['今年新建兴趣小组四支'])
   expect(await editor.content()).toContain('多想办法，今年新建兴趣小组四支，让大家都有去处。')
+})
+
+test('on a phone, a sum’s menu is a sheet at the bottom of the screen', async () => {
+  const { answers, chips } = await mount(TEXT, PHONE)
+  await chips.line('端午节').locator('.chip-asks').click()
+  await answers.root.waitFor()
+  const { x, y, width, height } = await boxOf(answers.root)
+  expect([x, width, Math.round(y + height)]).toEqual([0, PHONE.width, PHONE.height])
+})
+
+test('the chips below a paragraph stand in columns, however wide its sums are', async () => {
+  const { chips } = await mount('2027年工作计划\n一、经费\n总预算9万，其中上级补助120000元。')
+  const [stated, income] = [chips.chip('总预算', '总预算'), chips.chip('总预算', '收入')]
+  await income.waitFor()
+  expect((await boxOf(stated)).x).toBe((await boxOf(income)).x)
+})
+
+test('a member’s chip has as much of her name as the line has', async () => {
+  await backend().app.join(await backend().user('chair'), 'member', 'Marguerite Oyelaran')
+  const plan = await mount('Choir plan 2027\nMay\n- Concert', { language: 'en' })
+  await plan.editor.clickEnd('Concert')
+  await plan.type('', 'Picnic, Marguerite, £40', '')
+  await chipsOf(plan, 'Picnic').toEqual(['Marguerite | £40'])
+  expect(await plan.chips.chip('Picnic', 'Marguerite').getAttribute('title')).toContain('Oyelaran')
 })

@@ -80,11 +80,18 @@ function timeChip({ row, block, lang }: EntryFacts): RowChip {
 /** A Chinese name is known by its last character. */
 const initialOf = (name: string): string => Array.from(name).at(/^\p{Script=Han}/u.test(name) ? -1 : 0) ?? ''
 
-function ownerChip({ row, offered, colours }: EntryFacts): RowChip {
+/** Tom, if her line says only Tom: a whole name is seldom short enough to stand beside a sum. */
+function nameAsWritten(name: string, { text }: Block): string {
+  const words = new Set(text.split(/[^\p{L}]+/u))
+  return (!text.includes(name) && name.split(' ').find((part) => words.has(part))) || name
+}
+
+function ownerChip({ row, block, offered, colours }: EntryFacts): RowChip {
   const [first, ...others] = offered.length > 0 ? offered : row.entry.owners
   const chip = cellChip(row, 'owners', row.cells.owners, 'plain')
   if (first === undefined) return chip
-  const words = others.length > 0 ? `${first} +${others.length}` : first
+  const name = offered.length > 0 ? first : nameAsWritten(first, block)
+  const words = others.length > 0 ? `${name} +${others.length}` : name
   if (offered.length === 0) {
     const colour = colours.get(first)
     return { ...chip, words, ...(colour && { avatar: { initial: initialOf(first), colour } }) }
