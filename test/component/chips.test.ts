@@ -272,10 +272,10 @@ test('on a phone, a sum’s menu is a sheet at the bottom of the screen', async 
 })
 
 test('the chips below a paragraph stand in columns, however wide its sums are', async () => {
-  const { chips } = await mount('2027年工作计划\n一、经费\n总预算9万，其中上级补助120000元。')
-  const [stated, income] = [chips.chip('总预算', '总预算'), chips.chip('总预算', '收入')]
-  await income.waitFor()
-  expect((await boxOf(stated)).x).toBe((await boxOf(income)).x)
+  const { chips } = await mount(TEXT.replace('驿站3个。', '驿站3个，经费12000000元。'))
+  const [first, second] = [chips.chip('书屋', '2个'), chips.chip('书屋', '3个')]
+  await chips.chip('书屋', '12,000,000元').waitFor()
+  expect((await boxOf(first)).x).toBe((await boxOf(second)).x)
 })
 
 test('a member’s chip has as much of her name as the line has', async () => {
