@@ -10,7 +10,7 @@ export type NamedMember = { name: string; words: string }
 export type Roster = { people: readonly string[]; author?: string }
 
 const TITLES = ['老师', '老師', '主席', '主任', '师傅', '師傅', '姐', '大姐', '哥']
-const MIN_START = 4
+const MIN_START = 3
 const HONORIFICS = ['Mr', 'Mrs', 'Ms', 'Miss', 'Dr', 'Cllr']
 
 /** The short names that a member may go by. */
@@ -23,6 +23,7 @@ function shortNames(name: string): string[] {
       `老${surname}`,
       `小${surname}`,
       `阿${name.slice(-1)}`,
+      ...['哥', '姐'].map((title) => name.slice(-1) + title),
       ...TITLES.map((title) => surname + title),
     ]
   }
@@ -72,11 +73,11 @@ const JOINED_BODY =
 
 const LATIN = /\p{Script=Latin}/u
 
-function doesWork(text: string, { start, end }: Span, isBesideOwner: boolean): boolean {
+function doesWork(text: string, { start, end }: Span, isBesideOwner: boolean, isAfterDate: boolean): boolean {
   const [before, after] = [text.slice(Math.max(0, start - REACH), start), text.slice(end, end + REACH)]
   if (OBJECT_BEFORE.test(before)) return false
   // English has spaces between all words, so a name that ends its clause stands apart.
-  const isOpen = APART_BEFORE.test(before) || (LATIN.test(text.charAt(start)) && /\d\w* $/u.test(before))
+  const isOpen = isAfterDate || APART_BEFORE.test(before) || /\d\w* $/u.test(before)
   const isJoined =
     JOINS_BEFORE.test(before) && (isBesideOwner || /(?:\bme and |我[和跟]|[（(](?:和|with ))$/iu.test(before))
   const ends = APART_AFTER.test(after) || JOINS_AFTER.test(after)
@@ -87,12 +88,20 @@ function doesWork(text: string, { start, end }: Span, isBesideOwner: boolean): b
   return WORKS_AFTER.test(after) && (isOpen || !/\p{Ll}/u.test(text.charAt(start)))
 }
 
+/** The three letters that start Andrew or Theo are mostly a word. They need a capital, and no word after them but "and". */
+function mayBeWord(text: string, { start, end }: Span, name: string): boolean {
+  const words = text.slice(start, end)
+  if (!/^[a-z]{3}$/iu.test(words) || name.toLowerCase().split(' ').includes(words.toLowerCase())) return false
+  return start === 0 || !/^\p{Lu}\p{Ll}/u.test(words) || /^ (?!and\b)\p{L}/u.test(text.slice(end))
+}
+
 /** In the order of the text. A short name counts only if it fits one of `people`. */
 export function namedMembers(text: string, { people, author }: Roster): NamedMember[] {
   const lower = text.toLowerCase()
   const found: (Span & { name: string })[] = []
   // The April of "April: spring fair" is the line's time, although a member has that name.
-  const date = looseMonths(text)[0]
+  const dates = looseMonths(text)
+  const [date] = dates
   const isTaken = (span: Span): boolean =>
     found.some((one) => one.start < span.end && span.start < one.end) ||
     (date !== undefined && date.start <= span.start && span.end <= date.end)
@@ -101,12 +110,18 @@ export function namedMembers(text: string, { people, author }: Roster): NamedMem
     for (let start = lower.indexOf(form); start >= 0; start = lower.indexOf(form, start + 1)) {
       const span = { start, end: start + form.length }
       const isInWord = LATIN.test(form) && LATIN.test(text.charAt(start - 1) + text.charAt(span.end))
-      if (!isInWord && !isTaken(span)) found.push({ ...span, name })
+      // The 小时 of 30小时 is a unit, although a member is called 时雨.
+      const isUnit = form.startsWith('小') && /\d/u.test(text.charAt(start - 1))
+      if (!isInWord && !isUnit && !isTaken(span) && !mayBeWord(text, span, name))
+        found.push({ ...span, name })
     }
   const named: (NamedMember & Span)[] = []
   for (const span of found.toSorted((a, b) => a.start - b.start)) {
     const isBesideOwner = span.start - (named.at(-1)?.end ?? -Infinity) <= ' and '.length
-    if (doesWork(text, span, isBesideOwner) && !named.some(({ name }) => name === span.name))
+    const isAfterDate = dates.some(
+      ({ end }) => end <= span.start && text.slice(end, span.start).trim() === '',
+    )
+    if (doesWork(text, span, isBesideOwner, isAfterDate) && !named.some(({ name }) => name === span.name))
       named.push({ ...span, words: text.slice(span.start, span.end) })
   }
   const bodies = named.flatMap(({ end }) => JOINED_BODY.exec(text.slice(end, end + REACH))?.[1] ?? [])

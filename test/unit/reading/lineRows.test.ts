@@ -117,6 +117,9 @@ describe('[R22] the money of a task', () => {
     ['买一级茶叶350元', 350],
     ['聚餐4桌，一桌600元', 2400],
     ['订饭30份，15元一份', 450],
+    ['买粽子 35一盒 40盒', 1400],
+    ['话剧票 70一张x25', 1750],
+    ['发口罩 6元*150人=900', 900],
     ['慰问8户，每户500', 4000],
     ['订队服 46件，单价75', 3450],
     ['讲座6场，1200/场', 7200],
@@ -281,5 +284,68 @@ describe('[R17] a member whom a line names', () => {
       written(text, { type: 'set', entry: entryWith(text, '换灯'), changes: { owners } }).plan.monthly[0]
         ?.owners
     expect([ownersAfter('王芳'), ownersAfter('')]).toEqual([['王芳'], []])
+  })
+})
+
+describe('[R21] a list of jotted lines', () => {
+  const tasksOf = (body: string) =>
+    imported(body).plan.monthly.map(({ months, owners, amount }) => [
+      months.join(),
+      owners.join(),
+      amount?.value,
+    ])
+
+  test('gives a line its own date, and not the month that starts the line above', () =>
+    expect(
+      tasksOf('1月送春联¶三八节发围巾¶4月修球台¶劳动节 5月 评先进¶9月办讲座¶年底对账').map(
+        ([months]) => months,
+      ),
+    ).toEqual(['1', '3', '4', '5', '9', '12']))
+
+  test.each([
+    [
+      '- 写春联｜1月｜王芳｜300¶- 棋赛｜4月｜左大为｜12人，每人40¶- 对账｜11月｜陈晓燕',
+      ['王芳', '左大为', '陈晓燕'],
+    ],
+    [
+      '* Seeds | Jan | Priya | £300¶* Quiz | April | Dev | 12 @ £40¶* Audit | Nov | Will',
+      ['Priya Nair', 'Dev Patel', 'Will Stone'],
+    ],
+  ])('has its fields between bars: %s', (body, [first, second, third]) =>
+    expect(tasksOf(body)).toEqual([
+      ['1', first, 300],
+      ['4', second, 480],
+      ['11', third, undefined],
+    ]),
+  )
+
+  test.each([
+    ['月饼 每盒50元，20盒共1000元', [1000]],
+    ['口罩 6元*150人=900', [900]],
+    ['饮水机租金 90/月×10', [900]],
+  ])('counts the working of %s once', (line, costs) =>
+    expect(moneyOf(imported(`三、经费预算¶文具 200¶${line}`))).toMatchObject({
+      costs: [200, ...costs],
+      dashed: [],
+    }),
+  )
+
+  test('asks about a rate whose only count is the 一次 of each month', () =>
+    expect(moneyOf(imported('二、每月安排¶3月¶义诊，春秋各一次，每次700'))).toMatchObject({
+      rows: [null],
+      dashed: [700],
+    }))
+
+  test.each([
+    ['Fence, end of May - Pat - £40', ['Patrick Doyle']],
+    ['Talks June Pat and Theo', ['Patrick Doyle', 'Theo Marsh']],
+    ['Fete. The meeting agreed, and', []],
+    ['Walk, Car parking to be found', []],
+    ['买球 2k 霞姐', ['毕小霞']],
+    ['棋赛5月小时700', ['时光明']],
+    ['加班少于20小时', []],
+  ])('names the members of %s', (line, names) => {
+    const people = ['Patrick Doyle', 'Theo Marsh', 'Andrea Cole', 'Carmen Ruiz', '毕小霞', '时光明']
+    expect(namedMembers(line, { people }).map(({ name }) => name)).toEqual(names)
   })
 })

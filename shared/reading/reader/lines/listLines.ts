@@ -80,7 +80,8 @@ export function labelOf({ kind, level, text }: NewBlock): ListOf | undefined {
 
 /** Aim: 150 members, 目标一：…: a line that calls itself a goal. */
 export function isAim(text: string): boolean {
-  const [, label] = /^([^：:，,。]{2,12})[：:]./u.exec(text.slice(lineMarkerOf(text).length)) ?? []
+  const [, label] =
+    /^([^：:，,。]{2,12}?)(?:[：:]| [-–—] )./u.exec(text.slice(lineMarkerOf(text).length)) ?? []
   return label !== undefined && (sectionKind(label) === 'goals' || AIMS.test(toSimplified(label)))
 }
 

@@ -2,7 +2,7 @@
 import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import type { NewBlock } from '../items/monthRun.ts'
 import { monthPhrases } from '../phrases/dates.ts'
-import { isPricedLine, labelOf, lineMarkerOf } from './listLines.ts'
+import { hasDateAndWork, isPricedLine, labelOf, lineMarkerOf } from './listLines.ts'
 
 export const startsLine = ({ lead }: NewBlock): boolean => lead?.includes('\n') !== false
 export const hasBlankAbove = ({ lead }: NewBlock): boolean => /\n[^\S\n]*\n/u.test(lead ?? '')
@@ -44,7 +44,10 @@ export function releaseFollowers(blocks: readonly NewBlock[]): NewBlock[] {
     (one, at) => at < lastMonth && one.months?.length && !one.monthHeading && hasBlankAbove(one),
   )
   const inline = [...blocks.keys()].filter((at) => runsIntoTask(blocks[at]))
-  const followed = inline.filter((at) => blocks[at + 1]?.months?.length && isPlain(blocks[at + 1]))
+  const followed = inline.filter((at) => {
+    const next = blocks[at + 1]
+    return next?.months?.length && isPlain(next) && !hasDateAndWork(next.text)
+  })
   // Some authors put only a month's first task on its line.
   const isHabit = followed.length > 2 && 2 * followed.length > inline.length
   let [isEnded, isBelowLabel] = [false, false]

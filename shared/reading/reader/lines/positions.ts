@@ -153,7 +153,8 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     const goesOn = partsOf(block).number !== '' && partsOf(blocks[at - 1] ?? block).number !== ''
     if (hasLines && list === 'aims' && hasBlankAbove(block) && !goesOn) list = 'other'
     hasLines = true
-    if (hasColumns || /[\t|｜]/u.test(text)) return block
+    // After a bullet, bars only part the fields of a list's line.
+    if (hasColumns || (hasBullet(block) ? /\t/u : /[\t|｜]/u).test(text)) return block
     if (kind === 'monthlyItem') {
       if (list === 'aims') list = 'other'
       hasTasks = true

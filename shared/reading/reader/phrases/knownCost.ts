@@ -164,7 +164,7 @@ export function isBarePrice(lead: string, sum: string, after: string): boolean {
 const MAX_NAME = { characters: 8, words: 4 }
 const AFTER_OWN_PRICE =
   /^(?:块|ish|左右|吧|算| (?:and|plus|or so|[Ii] think|max|all in|(?:ex|in)cl\w*)\b| [\p{Script=Han}\p{Lu}])/u
-const NAME_END = /[，;。:(]|,(?!\d)|\.\s|\s[-–—>/]\s|——|(?<=\p{Script=Han}) +(?=\p{L})/u
+const NAME_END = /[，;。:(|]|,(?!\d)|\.\s|\s[-–—>/]\s|——|(?<=\p{Script=Han}) +(?=\p{L})/u
 
 /**
  * Whether no word makes the sum of a row anything but its price. It stands alone, or after a short name: 春游（张强，1.2万）,

@@ -19,15 +19,16 @@ const FIGURE = withFlags('gi', pattern`(${BOUND_BEFORE}|~)?(${NUMERAL})(${SPOKEN
 /** A digit's neighbours that make it part of a code, a time, a ratio or a rank: B12, 7.30, 27/041, 第3, 5%. */
 const IN_CODE_BEFORE = /(?:[\p{Script=Latin}#№第]|\d[.:/-])$/u
 const IN_CODE_AFTER = /^(?:[%‰°]|[.:/-]\d|(?![x])\p{Script=Latin})/u
+/** The words of a Chinese count. Without one, 一 is mostly part of another word. */
+const COUNTERS = '个人名位户家份件本套台辆桌间张箱盒幅次期场批天晚号室楼米斤吨亩平余多'
 /** What may follow a price in its clause. Any other word is what the figure counts. */
 const AFTER_PRICE = withFlags(
   'i',
-  pattern`^(?:$|[^\p{L} ]| +(?:$|[^a-z])|${words`一[人个张次场份件套] 左右 上下 以[内下] 吧 算 整 就`}| ${words`and plus for or each apiece per x i so max`}\b)`,
+  pattern`^(?:$|[^\p{L} ]| +(?:$|[^a-z])|一[${COUNTERS}]|${words`左右 上下 以[内下] 吧 算 整 就`}| ${words`and plus for or each apiece per x i so max`}\b)`,
 )
 /** 车1800饭3400, "permit 200 medals 600": the next name and its price follow at once. */
 const NEXT_PRICE = /^(?:\p{Script=Han}{1,4}|(?: [a-z]+){1,2} )\d{2,}0(?![\d%])/iu
-/** The words of a Chinese count. Without one, 一 is mostly part of another word. */
-const COUNTER = /^[个人名位户家份件本套台辆桌间张箱盒幅次期场批天晚号室楼米斤吨亩平余多]/u
+const COUNTER = pattern`^[${COUNTERS}]`
 
 /** A smaller bare figure is more often a number of something. */
 const MIN_PRICE = 20
@@ -64,7 +65,8 @@ export function bareFiguresIn(written: string, taken: readonly Span[]): { prices
     const value = numberOf(figure)
     if (mayBeMoney && isApart && !isMultiplied) {
       const isRound = hasScale || spoken !== undefined || amount.value % 5 === 0
-      prices.push({ ...span, amount, role: 'sum', isDoubtful: !isRound })
+      const isResult = /= ?$/u.test(before)
+      prices.push({ ...span, amount, role: isResult ? 'total' : 'sum', isDoubtful: !isRound && !isResult })
     } else if (value !== null && (!isChinese || COUNTER.test(after))) {
       const noun = /^个?(\p{Script=Han})|^ ([a-z]+)/iu.exec(after)
       counts.push({ ...own, value, noun: noun?.[1] ?? noun?.[2] ?? '' })

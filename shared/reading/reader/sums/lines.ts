@@ -67,8 +67,11 @@ const isEmpty = memoizeWeak(({ text }: Block): boolean => text === '')
 
 /** A line of a table in plain text. The import may have taken it for a heading or an item. */
 const hasCells = memoizeWeak(
-  ({ kind, text }: Block): boolean =>
-    kind !== 'cell' && /\S[\t|｜]/u.test(text.slice(markerLength(text))) && !text.includes('\n'),
+  ({ kind, text, row = 'none' }: Block): boolean =>
+    kind !== 'cell' &&
+    row === 'none' &&
+    /\S[\t|｜]/u.test(text.slice(markerLength(text))) &&
+    !text.includes('\n'),
 )
 
 /** A row that only names the group of those below it has no tab. A row without figures may be another table's header. */

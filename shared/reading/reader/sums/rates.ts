@@ -26,6 +26,13 @@ const namesRate = ([words, per = '']: RegExpExecArray, counts: readonly Count[])
   MEASURE_WORD.test(words.slice(0, 2)) ||
   counts.some((one) => one.value > 1 && countsSame(one, per))
 
+/** The ×12 of 600/月×12. A sum or a decimal there is the price itself. */
+function multiplierAt(text: string, start: number): Count | undefined {
+  const [words, figure] =
+    /^ ?[×x*] ?(\d+)(?![\d元块万千k%]|[.,]\d)/iu.exec(text.slice(start, start + REACH)) ?? []
+  return words ? { start, end: start + words.length, value: Number(figure), noun: '' } : undefined
+}
+
 function withRate(text: string, price: Price, all: readonly Count[]): WorkedPrice {
   const { start, end, amount } = price
   const from = Math.max(0, start - REACH)
@@ -34,11 +41,10 @@ function withRate(text: string, price: Price, all: readonly Count[]): WorkedPric
     RATE_AFTER.exec(text.slice(end, end + REACH)),
   ].map((words) => (words && namesRate(words, all) ? words : null))
   const span = { start: lead ? from + lead.index : start, end: end + (tail?.[0].length ?? 0) }
-  const counts = all.filter((one) => Number.isInteger(one.value) && !overlap(one, span))
+  // The 一次 of 3月、6月各一次 is no count of the payments.
+  const counts = all.filter((one) => Number.isInteger(one.value) && one.value > 1 && !overlap(one, span))
   const factor = counts.findLast((one) => one.end <= start && AFTER_COUNT.test(text.slice(one.end, start)))
-  const multiplier = counts.find(
-    (one) => one.start >= end && /^ ?[×x*] ?$/iu.test(text.slice(end, one.start)),
-  )
+  const multiplier = multiplierAt(text, span.end)
   const said = lead ? (lead[1] ?? '份') : tail ? (tail[1] ?? tail[2] ?? 'each') : undefined
   const per = amount.per ?? said
   if (per === undefined && !factor && !multiplier) return price
@@ -71,9 +77,9 @@ export function withRates(
     if (isWorked) return { ...price, isWorked }
     return price.isLabelled || price.role === 'total' ? price : withRate(text, price, counts)
   })
-  // A count that is large enough for a price was offered as one too.
+  // A count that is large enough for a price was taken for one too.
   return worked.filter(
-    (one) => !one.isDoubtful || !worked.some((other) => other.isWorked && overlap(other, one)),
+    (one) => one.isWorked || !worked.some((other) => other.isWorked && overlap(other, one)),
   )
 }
 

@@ -46,7 +46,7 @@ const EITHER_WAY = withFlags(
   /[返卖]$|[返卖]了|出钱|\b(?:subs|dues|gets|forecast|expected|pledges?|yield)\b/u,
 )
 
-const CLAUSE_END = /[，;。()]|,(?!\d)|\.(?:\s|\.|$)| [-–—] |——|(?<=\p{Script=Han}) (?=\p{Script=Han})/u
+const CLAUSE_END = /[，;。()|]|,(?!\d)|\.(?:\s|\.|$)| [-–—] |——|(?<=\p{Script=Han}) (?=\p{Script=Han})/u
 /** The words that a sum is judged by reach this far. */
 const REACH = 30
 
@@ -105,10 +105,11 @@ function isTaskPrice(written: string, price: WorkedPrice, previous?: Span, next?
 /** A budget line's sum is no cost of its own if it has no name, or is one of several that it does not count. */
 function shapeOfCost(
   text: string,
-  { shape, sum: { title } }: LineSum,
+  { shape, isCalledTotal, sum: { title } }: LineSum,
   price: WorkedPrice,
-  previous?: Span,
+  previous?: WorkedPrice,
 ): Shape {
+  if (isCalledTotal && previous?.isWorked) return 'part'
   // 全年控制在15万以内; 436人×300元，计130800元
   if (title !== '' && namesOnlyMoney(`${plainForm(title)}经费`) && !price.isLabelled)
     return previous ? 'part' : 'total'
