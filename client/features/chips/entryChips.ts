@@ -14,6 +14,7 @@ import { sumText } from '../fieldEditor/readingText.ts'
 import { offerWords } from '../table/ownerOffers/messages.ts'
 import type { ChipColumn, RowChip } from './chip.ts'
 import { chipWords } from './messages.ts'
+import { shortTime } from './shortTime.ts'
 
 export type EntryFacts = {
   row: TaskRow
@@ -61,9 +62,11 @@ function targetChip(row: TaskRow): RowChip[] {
     targetWords(entry, messagesNow(readingWords)) ?? cells.target,
     'target',
   )
-  return [
-    chip.look === 'empty' ? { ...chip, look: 'target', words: messagesNow(answerWords).lines.goal } : chip,
-  ]
+  if (chip.look === 'empty') return [{ ...chip, look: 'target', words: messagesNow(answerWords).lines.goal }]
+  // The noun of "30 members" is in the line beside the chip, and would crowd out its date and its owner.
+  const hasNoun = entry.value !== null && /^[a-z ]{4,}$/iu.test(entry.unit ?? '')
+  const figure = hasNoun ? targetWords({ ...entry, unit: null }, messagesNow(readingWords)) : null
+  return [{ ...chip, words: figure ?? chip.words }]
 }
 
 /** The month of the heading above is not repeated. */
@@ -74,7 +77,8 @@ function timeChip({ row, block, lang }: EntryFacts): RowChip {
   const isPending = 'task' in entry && entry.pending
   const pending = isPending ? (entry.words?.status ?? messagesNow(editorWords).pending) : ''
   const parts = [time, cells.frequency, time.includes(pending) ? '' : pending]
-  return cellChip(row, 'time', parts.filter(Boolean).join(' '), 'plain')
+  const chip = cellChip(row, 'time', parts.filter(Boolean).join(' '), 'plain')
+  return { ...chip, words: shortTime(chip.words, 'task' in entry ? entry.months : [], lang) }
 }
 
 /** A Chinese name is known by its last character. */
