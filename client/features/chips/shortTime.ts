@@ -1,9 +1,9 @@
+import { ENGLISH_MONTHS } from '#shared/plan/blocks/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
 
 const MIN_RANGE = 3
-const ALL_MONTHS = Array.from({ length: 12 }, (_, at) => at + 1)
-const MONTH_NAME = new RegExp(`\\b(?:${formatMonths(ALL_MONTHS, null, 'en').replaceAll(', ', '|')})\\b`, 'gu')
+const MONTH_NAME = new RegExp(`\\b(?:${ENGLISH_MONTHS.join('|')})\\b`, 'gu')
 
 /** A row's time as it fits a chip: 1—6月, 30 Jun, Nov–Jan. */
 export function shortTime(words: string, months: readonly number[], lang: Plan['lang']): string {
