@@ -1,5 +1,6 @@
 /** She jots a plan down and puts it right by its chips alone. A colleague changes a figure offline, and it is adopted. */
 import { expect, test } from 'vitest'
+import { NEW_ANNEX } from '#shared/plan/blocks/block.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
@@ -53,17 +54,17 @@ const JOURNEYS = [
     annex: `1|入会率保持100%||||
       2|把午休室建起来||||
       3|全年办活动不少于8次||||
-      4|送年货，每人200，共45人，孙莉|1月|孙莉|9,000|
-      5|写春联 何建国 300|1月|何建国|300|
-      6|插花 孙莉 2100元|3月|孙莉|2,100|
+      4|送年货，每人200，共45人|1月|孙莉|9,000|
+      5|写春联|1月|何建国|300|
+      6|插花|3月|孙莉|2,100|
       7|慰问何建国|3月|何建国||
-      8|健步走 老何 900|4月|何建国|900|
-      9|登山（老何，0.6万）|5月|何建国|6,000|
-      10|端午慰问，人均100元，孙莉|6月|孙莉|4,500|
-      11|送清凉 孙莉 1200|7月|孙莉|1,200|
-      12|教师节座谈 何建国|9月|何建国|600|
-      13|趣味运动会 何建国 2500|10月|何建国|2,500|
-      14|年终茶话会 孙莉 800|年终|孙莉|800|
+      8|健步走|4月|何建国|900|
+      9|登山|5月|何建国|6,000|
+      10|端午慰问，人均100元|6月|孙莉|4,500|
+      11|送清凉|7月|孙莉|1,200|
+      12|教师节座谈|9月|何建国|600|
+      13|趣味运动会|10月|何建国|2,500|
+      14|年终茶话会|年终|孙莉|800|
       其他经费（见正文）|1,100|
       合计|29,000|收入30000元；尚余1000元`,
   },
@@ -109,17 +110,17 @@ const JOURNEYS = [
     annex: `1|會員體檢率達到95%||||
       2|把閱覽室整理好||||
       3|全年辦講座不少於4場||||
-      4|發年貨，每人300，共30人，鄭美玲|1月|鄭美玲|9,000|
-      5|尾牙抽獎 黃志偉 2000|1月|黃志偉|2,000|
-      6|烘焙課 鄭美玲 1700元|3月|鄭美玲|1,700|
+      4|發年貨，每人300，共30人|1月|鄭美玲|9,000|
+      5|尾牙抽獎|1月|黃志偉|2,000|
+      6|烘焙課|3月|鄭美玲|1,700|
       7|探望黃志偉|3月|黃志偉||
-      8|踏青 黃志偉 1100|4月|黃志偉|1,100|
-      9|羽球賽（黃志偉，0.3萬）|5月|黃志偉|3,000|
-      10|端午送粽，人均80元，鄭美玲|6月|鄭美玲|2,400|
-      11|親子日 鄭美玲 1600|8月|鄭美玲|1,600|
-      12|敬師茶會 黃志偉|9月|黃志偉|600|
-      13|登高 黃志偉 700|10月|黃志偉|700|
-      14|歲末聯歡 鄭美玲 900|歲末|鄭美玲|900|
+      8|踏青|4月|黃志偉|1,100|
+      9|羽球賽|5月|黃志偉|3,000|
+      10|端午送粽，人均80元|6月|鄭美玲|2,400|
+      11|親子日|8月|鄭美玲|1,600|
+      12|敬師茶會|9月|黃志偉|600|
+      13|登高|10月|黃志偉|700|
+      14|歲末聯歡|歲末|鄭美玲|900|
       其他經費（見內文）|700|
       合計|23,700|收入26000元；尚餘2300元`,
   },
@@ -165,16 +166,16 @@ const JOURNEYS = [
     annex: `1|Reach 60 members||||
       2|Tidy the pond||||
       3|Hold at least 6 talks||||
-      4|Order seeds, Dev, £75|January|Dev Patel|75|
-      5|Tool audit. Priya|January|Priya Nair|30|
-      6|Seed swap. Priya. £55|March|Priya Nair|55|
+      4|Order seeds|January|Dev Patel|75|
+      5|Tool audit|January|Priya Nair|30|
+      6|Seed swap|March|Priya Nair|55|
       7|Thank Dev for the fence|March|Dev Patel||
-      8|Work day. Dev. £25|April|Dev Patel|25|
-      9|Plant fair, Priya and Dev. About £600, hoping to make £900|May|Priya Nair, Dev Patel|600|Estimate
+      8|Work day|April|Dev Patel|25|
+      9|Plant fair, hoping to make £900|May|Priya Nair, Dev Patel|600|Estimate
       10|Coach trip, 30 seats at £12, Dev to book|July|Dev Patel|360|
-      11|Harvest supper, £8 per head, Priya|September|Priya Nair|320|
-      12|Bulb planting. Dev. £90|October|Dev Patel|90|
-      13|Wreath evening. Priya. £110|December|Priya Nair|110|
+      11|Harvest supper, £8 per head|September|Priya Nair|320|
+      12|Bulb planting|October|Dev Patel|90|
+      13|Wreath evening|December|Priya Nair|110|
       Other costs (see the text)|420|
       Total|2,085|Estimate; Income £2,400; £315 left`,
   },
@@ -187,7 +188,7 @@ test.each(JOURNEYS)(
   async ({ locale, title, text, plain, offered, rate, empty, offline, counts, annex }) => {
     const { front, blocks } = readSource(title, testId)
     // As the blank template has it.
-    const id = await chair.createPlan({ front: { ...front, fields: 'annex' }, blocks })
+    const id = await chair.createPlan({ front: { ...front, fields: 'annex', ...NEW_ANNEX }, blocks })
     const desk = await open(chair, id, { locale })
     const { chips, answers, adoption } = desk
     await desk.editor.clickEnd(title)

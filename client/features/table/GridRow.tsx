@@ -1,6 +1,7 @@
 import { memo, type ReactNode } from 'react'
 import { isCompleteTime } from '#shared/reading/reader/values.ts'
 import type { Cells } from '#shared/reading/table/cells.ts'
+import { shortTitle } from '#shared/reading/table/shortTitle.ts'
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -76,6 +77,8 @@ function CellsView(props: RowProps) {
   const lang = usePlanLang()
   const { entry, cells, cost, leftOut, months } = row
   const item = entry && 'task' in entry ? entry : undefined
+  // The cell's editor has the line's whole words, so a new title keeps the owner and the sum.
+  const title = entry && row.isLine ? shortTitle({ ...row, entry }) : cells.title
   const tabIndexOf = (column: CursorColumn): number =>
     column === active && input?.column !== column ? 0 : -1
   const cell = (column: DataColumn, isEmpty: boolean, content: ReactNode): ReactNode => {
@@ -132,7 +135,7 @@ function CellsView(props: RowProps) {
         'title',
         false,
         <span className="task-title" lang={lang}>
-          {cells.title || (row.kind === 'cost' && <span className="soft">{untitled}</span>)}
+          {title || (row.kind === 'cost' && <span className="soft">{untitled}</span>)}
         </span>,
       )}
       {columns.includes('target') && cell('target', cells.target === '', own(cells.target))}
@@ -201,6 +204,7 @@ const isSameRow = (a: ShownRow, b: ShownRow): boolean =>
   a.id === b.id &&
   a.entry === b.entry &&
   a.cells === b.cells &&
+  a.isLine === b.isLine &&
   a.leftOut === b.leftOut &&
   a.cost?.value === b.cost?.value &&
   a.months.join() === b.months.join()

@@ -24,5 +24,6 @@ export {
   withoutDuplicates,
 } from './sums/lines.ts'
 export { timesPaid } from './sums/repeats.ts'
+export { pricesIn } from './sums/rowSums.ts'
 export { type BudgetTextLine, hasPeriod, statedTotal } from './sums/stated.ts'
 export { sumCellsOf } from './sums/tableSums.ts'

@@ -1,12 +1,14 @@
 /** A row's title without the words that its other columns repeat. */
 import type { Front } from '#shared/plan/blocks/block.ts'
-import type { Plan } from '#shared/plan/plan.ts'
+import { ceilingOf, type Plan } from '#shared/plan/plan.ts'
 import { givenName } from '#shared/plan/decisions/owners.ts'
 import { ANNEX_UPGRADES } from '#shared/upgrade/annex/steps.ts'
 import { upgrade } from '#shared/upgrade/step.ts'
 import { EVENT_VERBS, PHRASES } from '../reader/entries.ts'
+import { pricesIn } from '../reader/sums.ts'
 import { BUDGET_WORD, NAMES_BUDGET, ROLES, TOTAL } from '../reader/values.ts'
 import { pattern, toSimplified, withFlags } from '../reader/text.ts'
+import { namedMembers } from './namedMembers.ts'
 import type { TitledRow } from './table.ts'
 
 /** Noncharacters that stand for each character of a column's value, so that the same patterns serve every row. */
@@ -53,24 +55,49 @@ const REPEATS = [
   pattern`${SUBJECT} (?:lead|run|organi[sz]e)s? (?=(?:the|an?|our) (?!.*(?:,| and )))`,
 ].map((repeat) => withFlags('i', repeat))
 
+/** In a jotted line, a full stop or a slash parts the words too. */
+const LINE_BREAK = pattern`(?:${BREAK}|。|\. +| [/>] | {2})`
+/** The names are all in one place. In 布置 王芳 采购 李明, each belongs to its own words. */
+const ALL_NAMES = pattern`(?=${MASK.name})(?<!${MASK.name}.*)${NAMES}(?:(?:[，,] ?| )@?${NAMES})*(?!.*${MASK.name})`
+const LINE_VALUE = pattern`(?:@?${ALL_NAMES}|${MASK.onlySum}+)`
+const LINE_VALUES = pattern`${LINE_VALUE}(?: +${LINE_VALUE})?`
+/** Between Chinese words a space parts too, but the 3000 of 举办棋赛，奖品 3000 is only what the prizes cost. */
+const SPACE = pattern`
+  (?= )(?:(?<=[\p{Script=Han}\d)）”》${MASK.onlySum}]) +(?=@|${MASK.name})|(?<=^[^，,；;:：]*[\p{Script=Han})）”》]) +)`
+
+/** What can also go from a line that is one row: its owners and its sum, wherever they stand apart. */
+const LINE_REPEATS = [
+  ...REPEATS,
+  pattern`${[LINE_BREAK, SPACE]}${LINE_VALUES}(?=$|${LINE_BREAK}| [\p{Script=Han}（(])`,
+  pattern`${LINE_BREAK}${VALUE}$`,
+  pattern`^@?${ALL_NAMES}(?:${LINE_BREAK}| (?=\p{Script=Han}))`,
+]
+
 /** Without the names, these words would lack their subject, or say that somebody else leads. */
 const NEEDS_NAMES = /负责(?!人)|牵头|\b(?:will|responsible|he|she|they|his|her|their)\b/iu
 const MIN_LENGTH = 2
 /** Each cut searches the title again, so an endless one stays whole. */
 const MAX_LENGTH = 500
 
+/** The words of the one figure that is a line's whole cost. A rate and its count say more than the column does. */
+function priceOf({ cells: { title }, cost }: TitledRow): string | undefined {
+  const [price, other] = pricesIn({ text: title, kind: 'monthlyItem' }).filter(
+    ({ amount, isWorked }) => cost && !isWorked && !amount.per && ceilingOf(amount) === ceilingOf(cost),
+  )
+  return price && !other ? title.slice(price.start, price.end) : undefined
+}
+
 /** Each value that a column shows as the title has it, with its mask. A correction makes the two differ. */
-function valuesOf({
-  entry: { words = {}, fixed },
-  cells,
-  cost,
-  leftOut,
-}: TitledRow): [value: string, mask: string][] {
+function valuesOf(row: TitledRow): [value: string, mask: string][] {
+  const { entry, cells, cost, leftOut, isLine } = row
+  const { words = {}, fixed } = entry
   const { budget, due } = words
   const values: [string, string][] = []
   const sums = budget && !fixed.includes('amount') ? PHRASES.budget(cells.title).length : 0
   // The notes give a sum that is left out.
   if (budget && sums === 1 && (cost ?? leftOut)) values.push([budget, MASK.onlySum])
+  const price = isLine && priceOf(row)
+  if (price) values.push([price, MASK.onlySum])
   if (budget && sums > 1 && cost) values.push([budget, MASK.oneSum])
   const isTimeFixed = ['months', 'part', 'deadline'].some((field) => fixed.includes(field))
   // In a title with two dates, each belongs to its own words.
@@ -79,15 +106,19 @@ function valuesOf({
   return values
 }
 
-function withoutValues(title: string, values: readonly [value: string, mask: string][]): string {
+function withoutValues(
+  title: string,
+  values: readonly [value: string, mask: string][],
+  repeats: readonly RegExp[],
+): string {
   const masked = toSimplified(
     values.reduce((text, [value, mask]) => text.replaceAll(value, mask.repeat(value.length)), title),
   )
   if (!Object.values(MASK).some((mask) => masked.includes(mask))) return title
-  for (const repeat of REPEATS) {
+  for (const repeat of repeats) {
     const match = repeat.exec(masked)
     const rest = match ? title.slice(0, match.index) + title.slice(match.index + match[0].length) : ''
-    if (rest.length >= MIN_LENGTH) return withoutValues(rest, values)
+    if (rest.length >= MIN_LENGTH) return withoutValues(rest, values, repeats)
   }
   return title
 }
@@ -100,18 +131,25 @@ export function shortTitle(row: TitledRow): string {
   const { title } = row.cells
   if (title.length > MAX_LENGTH) return title
   const values = valuesOf(row)
-  const names = row.entry.owners.flatMap(
-    (owner) => [owner, givenName(owner)].find((name) => name !== '' && title.includes(name)) ?? [],
+  const repeats = row.isLine ? LINE_REPEATS : REPEATS
+  const { owners } = row.entry
+  // A line may call its owner by a short name: 老左.
+  const called = row.isLine ? namedMembers(title, { people: owners }) : []
+  const names = owners.flatMap(
+    (owner) =>
+      called.find(({ name }) => name === owner)?.words ??
+      [owner, givenName(owner)].find((name) => name !== '' && title.includes(name)) ??
+      [],
   )
   // 李明 must not mask a part of 李明华.
   const masks = names
     .toSorted((a, b) => b.length - a.length)
     .map((name): [string, string] => [name, MASK.name])
-  const rest = withoutValues(title, [...values, ...masks])
+  const rest = withoutValues(title, [...values, ...masks], repeats)
   const stays = (name: string): boolean => rest.split(name).length === title.split(name).length
   // Of several owners, the title may say who does what.
   const isClean = names.every(stays) || !(names.some(stays) || NEEDS_NAMES.test(toSimplified(rest)))
-  return isClean ? rest : withoutValues(title, values)
+  return isClean ? rest : withoutValues(title, values, repeats)
 }
 
 /** A row's title in this plan's compact annex. */

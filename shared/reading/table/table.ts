@@ -1,5 +1,6 @@
 /** The task table (任务表): a plan's goals and items as rows. The screen and the paper both show this. */
 import type { Block } from '#shared/plan/blocks/block.ts'
+import { lineRowOf } from '#shared/plan/blocks/row.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Amount, Plan, Section } from '#shared/plan/plan.ts'
 import { type TermMonth, termOf } from '#shared/plan/calendar/term.ts'
@@ -13,7 +14,9 @@ import type { EntryKind } from '../reader/entries.ts'
 import { type Cells, cellsOf } from './cells.ts'
 
 /** A block in text order, without struck words. */
-export type TableBlock = Pick<Block, 'id' | 'kind' | 'text'> & { cell?: { table: number; row: number } }
+export type TableBlock = Pick<Block, 'id' | 'kind' | 'text' | 'row'> & {
+  cell?: { table: number; row: number }
+}
 
 export type TaskRow = {
   /** Unique in the table, and the same after the entry's fields change. */
@@ -24,6 +27,8 @@ export type TaskRow = {
   index: number
   entry: BudgetEntry
   cells: Cells
+  /** Its line was decided to be a row, so a name or a figure in it needs no words to be its owner or its cost. */
+  isLine?: true | undefined
   /** The months in which it is due. Work that recurs without months, or lasts all year, has all those of the plan. */
   months: readonly number[]
   /** What it adds to the total. */
@@ -35,7 +40,7 @@ export type TaskRow = {
 }
 
 /** What decides a row's title in a compact annex. */
-export type TitledRow = Pick<TaskRow, 'entry' | 'cells' | 'cost' | 'leftOut'>
+export type TitledRow = Pick<TaskRow, 'entry' | 'cells' | 'cost' | 'leftOut' | 'isLine'>
 
 export type TaskTable = PlanMoney & {
   lang: Plan['lang']
@@ -71,18 +76,21 @@ function cachedCells(entry: BudgetEntry, lang: Plan['lang'], text: string | unde
   return cells
 }
 
-type EntryRow = Pick<TaskRow, 'block' | 'kind' | 'index' | 'entry' | 'cells'>
+type EntryRow = Pick<TaskRow, 'block' | 'kind' | 'index' | 'entry' | 'cells' | 'isLine'>
 
 function rowsByBlock({ lang, goals, monthly }: Plan): (block: TableBlock) => EntryRow[] {
   const [goalsIn, itemsIn] = [goals, monthly].map((all) =>
     Map.groupBy<BlockId, BudgetEntry>(all, ({ block }) => block),
   )
-  return ({ id, kind: own, text }) => {
+  return (block) => {
+    const { id, kind: own, text } = block
     if (!itemsIn?.has(id) && !goalsIn?.has(id)) return []
+    const isLine = lineRowOf(block) === 'goal' || lineRowOf(block) === 'task'
     const rows = (kind: EntryKind, entries: readonly BudgetEntry[] = []): EntryRow[] =>
       entries.map((entry, index) => {
         const isWhole = kind === 'goal' && own === kind && entries.length === 1
-        return { block: id, kind, index, entry, cells: cachedCells(entry, lang, isWhole ? text : undefined) }
+        const cells = cachedCells(entry, lang, isWhole ? text : undefined)
+        return { block: id, kind, index, entry, cells, ...(isLine && { isLine }) }
       })
     return rows('monthlyItem', itemsIn?.get(id))
       .concat(rows('goal', goalsIn?.get(id)))

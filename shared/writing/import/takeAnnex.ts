@@ -20,7 +20,8 @@ export type Annex = { lang: Plan['lang']; unit: string; rows: RowCells[] }
 export const ANNEX_LABEL = /^(?:附\s?件\s?(\d{1,2})?|Annex)$/u
 const NOTE = /^附\s?件\s?[:：]\s*/u
 /** A title may be a sentence without its labelled fields or its owner's clause, so only its start is looked for. */
-const startOf = (title = ''): string => bareWords(title.split(/[，,；;]/u)[0] ?? '').slice(0, 8)
+const startOf = (title = ''): string =>
+  bareWords(title.split(/[，,；;。.]| [-–—/>] |(?<=\p{Script=Han}) /u)[0] ?? '').slice(0, 8)
 
 /** 附件：任务分解表, or 2. 任务分解表 below the author's own attachments. */
 export const isAnnexNote = (line: string, name: string): boolean =>

@@ -2,7 +2,7 @@ import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
-import { NEW_ANNEX } from '#shared/plan/blocks/block.ts'
+import { type Block, NEW_ANNEX } from '#shared/plan/blocks/block.ts'
 import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { writeDecisions } from '#shared/text/decisions.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
@@ -11,6 +11,7 @@ import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { FRONT } from '#shared/text/roots.ts'
 import { writeBlocks, writeFront } from '#shared/text/toDoc.ts'
 import { applyToText } from '#shared/writing/change/change.ts'
+import { withOwners } from '#shared/writing/import/withOwners.ts'
 import { readText } from '#shared/writing/write.ts'
 import { annexDoc, CHINESE, ENGLISH, exportDraft } from '../../fixtures/review/annexPlan.ts'
 import { adoptedDocx } from '../../harness/adoptedDocx.ts'
@@ -263,4 +264,42 @@ test('repeated work is under the screen’s heading, which an import takes for n
   const { items } = await importOf(bytes, '任务分解表.xlsx')
   expect(items.join()).toContain('委员例会')
   expect(items.join()).not.toContain(name)
+})
+
+const PEOPLE = ['罗志明', '周敏', 'Omar Haddad', 'Ann Berg']
+
+/** A plan whose lines name members, as an import with the roster stores it. */
+function jotted(words: string, edit = (block: Block): Block => block): Y.Doc {
+  const { front, blocks } = withOwners(blocksOfDoc(importDoc(task(words))), PEOPLE)
+  const doc = new Y.Doc()
+  writeBlocks(doc, { ...front, fields: 'annex' }, blocks.map(edit))
+  return compact(doc)
+}
+
+test.each([
+  ['修剪花木 罗志明 450', '修剪花木'],
+  ['修剪花木 450 罗志明', '修剪花木'],
+  ['罗志明 修剪花木 450', '修剪花木'],
+  ['修剪花木 @罗志明 450块', '修剪花木'],
+  ['修剪花木 老罗 周敏 450 雨天顺延', '修剪花木 雨天顺延'],
+  ['包饺子（老罗，0.2万）', '包饺子'],
+  ['包饺子，周敏，1500，食堂二楼', '包饺子，食堂二楼'],
+  ['发月饼，每人80，共30人，周敏', '发月饼，每人80，共30人'],
+  ['看望周敏 罗志明 200', '看望周敏'],
+  ['棋赛，奖品 600', '棋赛，奖品 600'],
+  ['郊游 租车 900 午饭 700 周敏', '郊游 租车 900 午饭 700'],
+  ['布置 周敏 采购 罗志明', '布置 周敏 采购 罗志明'],
+  ['Clear the ditch. Omar. £35', 'Clear the ditch'],
+  ['Clear the ditch - Omar - 35 quid', 'Clear the ditch'],
+  ['Book stall, Omar and Ann. About £80, hoping to make £200', 'Book stall, hoping to make £200'],
+  ['Museum trip, 20 tickets at £6, Ann to book', 'Museum trip, 20 tickets at £6, Ann to book'],
+])('the jotted line %s is listed as %s, also after an import', async (words, title) => {
+  const doc = jotted(words)
+  expect(titleOf(doc)).toBe(title)
+  expect(rowsOf(compact(importDoc((await exportDoc(doc, 'md')).bytes)))).toEqual(rowsOf(doc))
+})
+
+test('[V7] a line of an older draft keeps its title', () => {
+  const words = 'Clear the ditch. Omar. £35'
+  expect(titleOf(jotted(words, ({ row: _row, ...block }) => block))).toBe(words)
 })

@@ -52,9 +52,12 @@ export function typedForm(value: string, column: DataColumn, typed: TypedPlanSta
 }
 
 /** A row's title in a compact annex, and so in a downloaded task table. */
-export function exportedTitle({ entry, cells, cost, leftOut }: ShownRow, typed: TypedPlanState): string {
+export function exportedTitle(
+  { entry, cells, cost, leftOut, isLine }: ShownRow,
+  typed: TypedPlanState,
+): string {
   const title = entry
-    ? capitalised(compactTitle({ entry, cells, cost, leftOut }, typed.front), typed.plan.lang)
+    ? capitalised(compactTitle({ entry, cells, cost, leftOut, isLine }, typed.front), typed.plan.lang)
     : cells.title
   return typedForm(title, 'title', typed)
 }

@@ -60,14 +60,14 @@ function clauseOf(text: string, own: Span, previous?: Span, next?: Span): string
   return `${lead.split(CLAUSE_END).at(-1)} ${isLeadOfNext || /^ \p{Script=Han}/u.test(after) ? '' : after}`.trim()
 }
 
-function pricesIn(block: LiveBlock): WorkedPrice[] {
-  const { text } = block
+/** The figures of a row's words that may be money, with or without a currency. */
+export function pricesIn({ text, kind }: Pick<LiveBlock, 'text' | 'kind'>): WorkedPrice[] {
   const written = valuesOf(text)
   const labelled = fieldsIn(text).map(({ start, to }) => ({ start, end: to }))
   const number = { start: 0, end: markerLength(text) }
   const { prices, counts } = bareFiguresIn(text, [...written, ...labelled, number])
   // A goal's bare figure is its target.
-  const all = [...written, ...(block.kind === 'goal' ? [] : prices)].toSorted((a, b) => a.start - b.start)
+  const all = [...written, ...(kind === 'goal' ? [] : prices)].toSorted((a, b) => a.start - b.start)
   return withRates(text, all, counts)
 }
 
