@@ -125,7 +125,7 @@ export function pinDecisions(trees: Versions<Tree>, versioner: Versioner): Pinne
   const pin = (tree: Tree): Tree => {
     const text = versioner.shown({ ...tree, front: withDecisions(tree.front, shared) })
     // She may have decided about the base's words, and then retyped them.
-    const stray = filterDecisions(text.front.decisions, (one, key) => needsText(one) && !(key in stored.base))
+    const stray = filterDecisions(changedSince(stored.base, text.front.decisions), needsText)
     const earlier = readDecisionsIn(
       trees.base,
       filterDecisions(stray, (one) => !isOfLine(one)),

@@ -1,6 +1,8 @@
 /** Whether a sum counts follows its own row through a merge, and never passes to a neighbour's sum. */
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
+import { FRONT } from '#shared/text/roots.ts'
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import type { Operation } from '#shared/writing/operations.ts'
 import { write } from '#shared/writing/write.ts'
@@ -320,4 +322,23 @@ test.each([
   const base = shared(`一、其他事项\n${line}`)
   for (const { kept, conflicts } of inBothOrders(base, [retype('8000', '9000')], [count]))
     expect([tableOfText(kept), conflicts]).toEqual([[`cost|${title}|9000`], []])
+})
+
+test('[O5] a cost stays that a 0.9 laptop counted again and then retyped', () => {
+  const base = baseOf(planOf('2027年工作计划\n一、经费预算\n订阅报刊：640元'))
+  const { block = '', title = '', quote = '' } = base.read(base.doc).plan.costs?.[0] ?? {}
+  const judge = (doc: Y.Doc, chosen: string): void => {
+    for (const role of ['counted', 'leftOut']) {
+      const key = `verdict.1.${block} sum_${shortHashOf(`${role} ${title} ${quote}`)}`
+      doc.getMap(FRONT).set(key, role === chosen ? 'right' : 'wrong')
+    }
+  }
+  judge(base.doc, 'leftOut')
+  expect(base.read(base.doc).plan.costs).toBeUndefined()
+  const [laptop, colleague] = [fork(2, base.doc), fork(3, base.doc)]
+  judge(laptop, 'counted')
+  applyToDoc(laptop, retype('640', '720')(base.read(laptop)), testId)
+  applyToDoc(colleague, retype('工作计划', '工会工作计划')(base.read(colleague)), testId)
+  const { doc } = mergeOnReturn(base.doc, laptop, colleague)
+  expect(base.read(doc).plan.costs).toMatchObject([{ amount: { value: 720 } }])
 })
