@@ -26,4 +26,4 @@ export {
 export { timesPaid } from './sums/repeats.ts'
 export { pricesIn } from './sums/rowSums.ts'
 export { type BudgetTextLine, hasPeriod, statedTotal } from './sums/stated.ts'
-export { sumCellsOf } from './sums/tableSums.ts'
+export { isPriceCell, sumCellsOf } from './sums/tableSums.ts'

@@ -6,7 +6,7 @@ import { planOfTaskSheet } from './planOfTaskSheet.ts'
 import { takeAnnex } from './takeAnnex.ts'
 import { takeTaskSheet } from './takeTaskSheet.ts'
 import { withAnnexValues } from './withAnnexValues.ts'
-import { withIncomeCells } from './withIncomeCells.ts'
+import { withMoneyCells } from './withMoneyCells.ts'
 import { withImportedPeriod } from './withImportedPeriod.ts'
 
 /**
@@ -32,7 +32,7 @@ export function importPlan(
   const content = {
     ...read,
     front: dated.front,
-    blocks: [...(document.content ? dated.blocks : withIncomeCells(dated))],
+    blocks: [...(document.content ? dated.blocks : withMoneyCells(dated))],
   }
   if (taken === null) return { ...content, unused: [] }
   const { front, blocks, unused } = withAnnexValues(content, taken.annex, makeId)

@@ -88,3 +88,13 @@ test.each(['實施期間：民國', '预算执行期：'])('%s… gives the peri
     [[5]],
   ])
 })
+
+test.each(['-0-', '–', 'nil', 'TBC'])(
+  'a group’s total is no cost where its other lines say %s',
+  async (none) => {
+    const plan = await planOf(
+      `Choir Budget 2027\nExpenses\nConcerts:\nPosters\t£70\nFlowers\t${none}\nUshers\t${none}\nTuning\t${none}\nTotal concerts\t£70\n\nRehearsals:\nHall\t£300\nTea\t£20\nTotal rehearsals\t£320`,
+    )
+    expect(costsOf(plan)).toEqual([70, 300, 20])
+  },
+)

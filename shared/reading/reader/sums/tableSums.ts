@@ -50,6 +50,9 @@ const NAMES_OTHER =
   /来源|渠道|科目|说明|备注|用途|项目|名称|内容|类别|比例|占比|累计|[%％]|\b(?:running|notes?|item|line|code|category|source)\b/iu
 const IS_FIGURE = /^[\d,.]+$/u
 
+export const isPriceCell = ({ text }: { text: string }): boolean =>
+  text.length < 20 && /\d/u.test(text) && HAS_CURRENCY.test(text) && !/\p{L}{3}/u.test(text)
+
 /** `shape` is what its figures are, unless their row says otherwise. */
 type Column = { at: number; unit: string; shape: Shape; isSpent: boolean; isTotal: boolean }
 
@@ -75,15 +78,8 @@ function columnsOf(
       isBudget &&
       (NAMES_TOTAL.test(name) || NAMES_PRICE.test(name) || ['income', 'past'].includes(sumShapeOf(name)))
     if ((isNamed || mayBe || columnRoleOf(name) === 'amount') && !NAMES_OTHER.test(name)) return true
-    if (mostly(at, ({ block }) => block.row === 'income')) return true
-    return mostly(
-      at,
-      (cell) =>
-        cell.text.length < 20 &&
-        /\d/u.test(cell.text) &&
-        HAS_CURRENCY.test(cell.text) &&
-        !/\p{L}{3}/u.test(cell.text),
-    )
+    if (byColumn.get(at)?.some(({ block }) => block.cell && block.row === 'cost')) return true
+    return mostly(at, ({ block }) => block.row === 'income') || mostly(at, isPriceCell)
   }
   const all = [...byColumn.keys()].toSorted((a, b) => a - b)
   const named = all.filter(holdsMoney)
@@ -149,7 +145,7 @@ function rowSums(
       const one: FoundSum = {
         ...sumAt(cell.block, cell, title, amount),
         shape,
-        isSpent: column.isSpent,
+        isSpent: column.isSpent || cell.block.row === 'cost',
         style,
       }
       if (column.shape === 'plain' && !amount.per) cost = one

@@ -1,7 +1,8 @@
-/** Decides which sums of an arriving table are income: those of a column or a section that is called so (RULES R22). */
+/** Decides which cells of an arriving table are prices, and which are income: those of a column or a section that is called so (RULES R22). */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { namesSpending, sumShapeOf, topicOf } from '#shared/reading/reader/sums.ts'
+import { isPriceCell, namesSpending, sumShapeOf, topicOf } from '#shared/reading/reader/sums.ts'
+import { isOpenAnswer } from '#shared/reading/reader/values.ts'
 import type { Text } from '../change/change.ts'
 import { sumsOfPlan } from '../costs/sums.ts'
 import { readText } from '../write.ts'
@@ -41,10 +42,27 @@ function incomeColumns(blocks: readonly Block[]): BlockId[] {
   })
 }
 
-export function withIncomeCells(text: Text): readonly Block[] {
-  const { blocks } = text
-  if (!blocks.some(({ cell }) => cell)) return blocks
-  const [reading, tables] = [readText(text), incomeTables(blocks)]
+/** -0-, nil, 待定: a line that has no sum. */
+const isPlaceholder = (text: string): boolean => !/[\p{L}1-9]/u.test(text) || isOpenAnswer(text)
+
+/** The prices that their column's placeholders outnumber. The reader would take that column for words, and a total in it for a cost. */
+function sparsePrices(blocks: readonly Block[]): Block[] {
+  const columns = Map.groupBy(
+    blocks.filter(({ cell, text }) => cell && text.trim() !== ''),
+    ({ cell }) => `${cell?.table} ${cell?.column}`,
+  )
+  return [...columns.values()].flatMap((cells) => {
+    const prices = cells.filter(isPriceCell)
+    const said = cells.filter((one) => isPriceCell(one) || (one.cell?.row !== 0 && !isPlaceholder(one.text)))
+    return prices.length * 2 <= cells.length && prices.length === said.length ? prices : []
+  })
+}
+
+export function withMoneyCells({ front, blocks: arrived }: Text): readonly Block[] {
+  if (!arrived.some(({ cell }) => cell)) return arrived
+  const prices = new Set(sparsePrices(arrived))
+  const blocks = arrived.map((block): Block => (prices.has(block) ? { ...block, row: 'cost' } : block))
+  const [reading, tables] = [readText({ front, blocks }), incomeTables(blocks)]
   const leftOut = reading.plan.budget?.leftOut ?? []
   const ids = new Set([
     ...incomeColumns(blocks),
