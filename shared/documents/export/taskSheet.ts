@@ -22,7 +22,6 @@ import {
   closingSumLines,
   type TaskSheetColumn,
   COLUMNS,
-  incomeNotes,
   type TaskSheetLine,
   sumLines,
   undecidedNotes,
@@ -147,7 +146,8 @@ export function taskSheet(rendered: RenderedPlan, group: SheetGrouping = 'none')
   const grouped = groupLines(table, group, annex)
   const parts = group === 'none' ? grouped : grouped.filter(({ isSum }) => isSum)
   const lines = [...grouped, ...closingSumLines(table, plan, parts)]
-  const amounts = [...table.totals, ...table.costs.map(({ amount }) => amount), table.stated ?? []].flat()
+  const sums = [...table.costs, ...table.income].map(({ amount }) => amount)
+  const amounts = [...table.totals, ...sums, table.stated ?? []].flat()
   const [currency, second] = sumsByCurrency(amounts)
   const columns = COLUMNS.filter(
     (column) =>
@@ -173,6 +173,6 @@ export function taskSheet(rendered: RenderedPlan, group: SheetGrouping = 'none')
       column: columns.indexOf('budget'),
       formulas: formulasOf(lines),
     },
-    notes: [...incomeNotes(plan), ...undecidedNotes(plan), ...rereadLines(plan), ...keptLines(plan)],
+    notes: [...undecidedNotes(plan), ...rereadLines(plan), ...keptLines(plan)],
   }
 }

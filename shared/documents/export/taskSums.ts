@@ -1,4 +1,4 @@
-/** The lines of the 任务分解表 that hold sums: its costs, its total, and what is left of the stated budget. */
+/** The lines of the 任务分解表 that hold sums: its costs, its total, what is left of the stated budget, and its income. */
 import { type Amount, ceilingOf, type Plan } from '#shared/plan/plan.ts'
 import { incomeNote } from '#shared/reading/budget/incomeWords.ts'
 import { whatIsLeft } from '#shared/reading/budget/remainder.ts'
@@ -7,11 +7,10 @@ import { noteLine, PRINTED_SUMS } from '#shared/reading/budget/words.ts'
 import { sumsByCurrency } from '#shared/reading/reader/sums.ts'
 import { currencyKey } from '#shared/reading/reader/values.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
-import { sumWords } from '#shared/reading/table/costRows.ts'
+import { incomeRows } from '#shared/reading/table/incomeRows.ts'
 import { boundNote, costNote, PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
 import type { TaskTable } from '#shared/reading/table/table.ts'
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'
-import { LABELS } from './labels.ts'
 import { TASK_WORDS } from './taskWords.ts'
 
 export const COLUMNS = ['number', 'title', 'target', 'time', 'owners', 'budget', 'currency', 'notes'] as const
@@ -135,15 +134,14 @@ export function closingSumLines(
     ]
       .filter(Boolean)
       .join(words.separator)
-  return [...lines, ...total, ...statedLines(table, total)]
-}
-
-/** Lists the income below the table, whose column of figures is spending alone. */
-export function incomeNotes({ income = [], lang }: Plan): string[] {
-  const { columns, colon } = LABELS[lang]
-  const { aside, separator } = PRINTED_WORDS[lang]
-  const sums = income.map((sum) => (sum.title ? aside(sum.title, sumWords(sum)) : sumWords(sum)))
-  return sums.length > 0 ? [columns.income + colon + sums.join(separator)] : []
+  const income = incomeRows(table).map(({ name: number, amount, note }): TaskSheetLine => ({
+    isSum: true,
+    number,
+    budget: amount.value,
+    currency: amount.unit,
+    notes: note,
+  }))
+  return [...lines, ...total, ...statedLines(table, total), ...income]
 }
 
 /** Names the first few sums that the total lacks, and the totals of the text that do not add up. */

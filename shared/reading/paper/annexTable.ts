@@ -16,13 +16,12 @@ import {
 import { moneyWithUnit, showAmount } from '../render/notes.ts'
 import type { RenderedTable } from '../render/tree.ts'
 import { sumWords } from '../table/costRows.ts'
+import { incomeRows, type SumRow } from '../table/incomeRows.ts'
 import { boundNote, costNote, PRINTED_WORDS, printedRows } from '../table/printedRows.ts'
 import { capitalised, compactTitle } from '../table/shortTitle.ts'
 import type { TaskTable } from '../table/table.ts'
 import { TABLE_WORDS } from '../table/words.ts'
 import { taskGrid } from './taskGrid.ts'
-
-type SumRow = { name: string; amount: Amount; note: string }
 
 /** The text already lists the costs, so they get one line here. Without it, an empty column would say that there are none. */
 function sumRows(table: TaskTable, plan: Plan): SumRow[] {
@@ -44,7 +43,7 @@ function sumRows(table: TaskTable, plan: Plan): SumRow[] {
   if (entries.length === 0) {
     if (others.length > 0) return named(words.total, others, [words.allInText, ...notes])
     if (stated) return named(words.statedInText, [stated], income)
-    // Income is a note beside the total, so it needs one even if nothing is spent.
+    // What is left is a note beside the total, so it needs one even if nothing is spent.
     const nothing = totalIncome(table).map(({ unit }): Amount => ({
       comparator: '=',
       value: 0,
@@ -77,7 +76,7 @@ function costsWorking({ costs, lang }: TaskTable, { budget }: Plan): string {
 }
 
 /**
- * The annex's table: each entry once, in the text's order, and a total for each currency. A compact annex has short
+ * The annex's table: each entry once, in the text's order, a total for each currency, and the income. A compact annex has short
  * titles and no empty column, and from version 2 the working of its costs.
  */
 export function annexTable(
@@ -87,15 +86,13 @@ export function annexTable(
 ): { table: RenderedTable; index: AnnexIndex } {
   const { rows, lang } = table
   const isCompact = front.annexForm === 'compact'
-  const sums = sumRows(table, plan)
+  const titled = isCompact
+    ? rows.map((row) => ({ ...row, cells: { ...row.cells, title: compactTitle(row, front) } }))
+    : rows
+  const sums = [...sumRows(table, plan), ...incomeRows({ ...table, rows: titled })]
   const totals = sumsByCurrency(sums.map(({ amount }) => amount))
   const words = PRINTED_WORDS[lang]
-  const printed = printedRows(
-    isCompact
-      ? rows.map((row) => ({ ...row, cells: { ...row.cells, title: compactTitle(row, front) } }))
-      : rows,
-    lang,
-  )
+  const printed = printedRows(titled, lang)
   const hasTargets = printed.some(({ title, target }) => !title.includes(target))
   // One currency is named in the heading, and several beside each figure.
   const unit = totals.length === 1 ? totals[0]?.unit : undefined

@@ -20,6 +20,7 @@ const SIMPLIFIED = {
   /** The note beside the total, if only the text has costs. */
   allInText: '各项经费见正文',
   statedInText: '总预算（见正文）',
+  income: (title: string) => (title === '' ? '收入' : `收入：${title}`),
   /** Starts the annex's last row, which adds the costs up. */
   costsWorking: '正文所列经费：',
   equation: (terms: readonly string[], sum: string) => `${terms.join('＋')}＝${sum}`,
@@ -64,6 +65,7 @@ export const PRINTED_WORDS: Record<Lang, typeof SIMPLIFIED> = {
     costsInText: 'Other costs (see the text)',
     allInText: 'The costs are listed in the text',
     statedInText: 'Total budget (see the text)',
+    income: (title) => (title === '' ? 'Income' : `Income: ${title}`),
     costsWorking: 'Costs in the text: ',
     equation: (terms, sum) => `${terms.join(' + ')} = ${sum}`,
     included: (costs) => `Part of the ${costs} listed in the text`,

@@ -156,6 +156,10 @@ export function shortTitle(row: TitledRow): string {
 export const compactTitle = (row: TitledRow, front: Pick<Front, 'annexVersion'>): string =>
   upgrade(ANNEX_UPGRADES, { row, front, title: shortTitle(row) }).title
 
+/** The start of a title up to its first break, which no cut reaches into. */
+export const firstClause = (title: string): string =>
+  title.split(/[，,；;。]|\. | [-–—/>] |(?<=\p{Script=Han}) /u)[0] ?? ''
+
 /** A title may start in the middle of its sentence. A name such as iPad keeps its spelling. */
 export const capitalised = (title: string, lang: Plan['lang']): string =>
   lang === 'en' ? title.replace(/^[a-z](?![a-z]*[A-Z])/u, (letter) => letter.toUpperCase()) : title

@@ -1,4 +1,4 @@
-/** Writes a plan whose rows and total are those of an imported task table. */
+/** Writes a plan whose rows, total and income are those of an imported task table. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { FIELDS_OF } from '#shared/reading/reader/entries.ts'
@@ -11,6 +11,7 @@ import type { ReadText } from '../change/workingCopy.ts'
 import type { AddEntry, EntryRef, Operation } from '../operations.ts'
 import { readText, write } from '../write.ts'
 import type { ImportedTaskSheet, SheetEntry } from './takeTaskSheet.ts'
+import { withIncomeSection } from './withListedIncome.ts'
 
 type Lang = ImportedTaskSheet['lang']
 
@@ -79,7 +80,7 @@ function inSheetOrder(blocks: readonly Block[], added: readonly AddEntry[]): rea
 /** `head` has only the title. `unused` has the table's words that the text could not take. */
 export function planOfTaskSheet(
   head: Text,
-  { lang, entries, stated, includesEntries, notes }: ImportedTaskSheet,
+  { lang, entries, income, stated, includesEntries, notes }: ImportedTaskSheet,
   newId: () => BlockId,
 ): Text & { unused: string[] } {
   const unused: string[] = []
@@ -106,6 +107,7 @@ export function planOfTaskSheet(
       ? [{ type: 'costsInclude', entries: includesEntries } as const]
       : []),
   ])
+  text = withIncomeSection(text, income, lang, newId)
   const remarks = additions.flatMap(({ remark }) => remark || [])
   return { front: text.front, blocks: text.blocks, unused: [...unused, ...remarks, ...notes] }
 }

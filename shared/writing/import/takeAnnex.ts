@@ -11,17 +11,39 @@ import type { DocumentText } from '#shared/reading/inputs/docx/document.ts'
 import { TABLE } from '#shared/reading/reader/text.ts'
 import { ANNEX_COLUMNS, type AnnexColumn } from '#shared/reading/render/annex.ts'
 import { PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
-import { annexColumnOf, type RowCells, unitIn } from '#shared/reading/table/rowWords.ts'
+import { annexColumnOf, type RowCells, rowWords, unitIn } from '#shared/reading/table/rowWords.ts'
+import { firstClause } from '#shared/reading/table/shortTitle.ts'
 import { placeCells } from '#shared/text/placeCells.ts'
 
-/** `unit` is the currency of the bare figures in `rows`. */
-export type Annex = { lang: Plan['lang']; unit: string; rows: RowCells[] }
+/** `words` are its sum, with its currency. */
+export type ListedIncome = { title: string; words: string }
+
+export type Annex = {
+  lang: Plan['lang']
+  /** The currency of the bare figures in `rows`. */
+  unit: string
+  rows: RowCells[]
+  income: ListedIncome[]
+  /** Whether the costs include the budgets of the goals and items. Null if the annex does not say. */
+  includesEntries: boolean | null
+}
+
+/** The income that a row below the total lists, if it does. Its name stands in place of a number. */
+export function incomeIn(
+  { number = '', ...cells }: RowCells,
+  unit: string,
+  lang: Plan['lang'],
+): ListedIncome | undefined {
+  const title = /^[^：:]+[：:]\s*(.*)$/su.exec(number)?.[1] ?? ''
+  if (cells.title || number !== PRINTED_WORDS[lang].income(title)) return undefined
+  const { budget: words } = rowWords(cells, true, unit, lang)
+  return words ? { title, words } : undefined
+}
 
 export const ANNEX_LABEL = /^(?:附\s?件\s?(\d{1,2})?|Annex)$/u
 const NOTE = /^附\s?件\s?[:：]\s*/u
 /** A title may be a sentence without its labelled fields or its owner's clause, so only its start is looked for. */
-const startOf = (title = ''): string =>
-  bareWords(title.split(/[，,；;。.]| [-–—/>] |(?<=\p{Script=Han}) /u)[0] ?? '').slice(0, 8)
+export const titleStart = (title = ''): string => bareWords(firstClause(title)).slice(0, 8)
 
 /** 附件：任务分解表, or 2. 任务分解表 below the author's own attachments. */
 export const isAnnexNote = (line: string, name: string): boolean =>
@@ -43,8 +65,13 @@ function readTable(table: readonly ImportedCell[][], lang: Plan['lang']): Annex 
   // A compact annex leaves out its empty columns.
   const isCompact = columns[0] === 'number' && columns[1] === 'title' && !columns.includes(undefined)
   if (!isFull && !isCompact) return null
-  const { total, subtotal, costsInText, statedInText, costsWorking, separator } = PRINTED_WORDS[lang]
+  const { total, subtotal, costsInText, statedInText, costsWorking, included, separator } =
+    PRINTED_WORDS[lang]
+  const [includedStart = ''] = included('\0').split('\0')
   const sums = [total, subtotal, costsInText, statedInText]
+  const unit = unitIn(header[columns.indexOf('budget')] ?? '')
+  const income: ListedIncome[] = []
+  let includesEntries: boolean | null = null
   const rows = grid.flatMap((cells): RowCells[] => {
     const row: Partial<Record<AnnexColumn, string>> = {}
     const added: string[] = []
@@ -54,12 +81,16 @@ function readTable(table: readonly ImportedCell[][], lang: Plan['lang']): Annex 
       else if (text !== '') added.push(`${header[at]} ${text}`.trim())
     }
     const { number = '', ...own } = { ...row, notes: [...added, row.notes].filter(Boolean).join(separator) }
+    const listed = incomeIn(row, unit, lang)
+    if (listed) income.push(listed)
     // Words in place of a number are those of a cell that was merged across the row.
     const title = own.title || (/\p{L}/u.test(number) ? number : '')
-    const isSum = sums.includes(title) || title.startsWith(costsWorking)
+    if (title === costsInText) includesEntries = false
+    if (title === subtotal && own.notes.includes(includedStart)) includesEntries = true
+    const isSum = listed !== undefined || sums.includes(title) || title.startsWith(costsWorking)
     return isSum || Object.values({ ...own, title }).join('') === '' ? [] : [{ ...own, title }]
   })
-  return { lang, unit: unitIn(header[columns.indexOf('budget')] ?? ''), rows }
+  return { lang, unit, rows, income, includesEntries }
 }
 
 /** The lines that name the annex above the signature, and the number that the author's only attachment was given. */
@@ -111,7 +142,7 @@ export function takeAnnex(document: DocumentText): { document: DocumentText; ann
           .map((cell) => cell.words)
           .join(''),
     )
-    const found = annex.rows.filter((row) => words.includes(startOf(row.title)))
+    const found = annex.rows.filter((row) => words.includes(titleStart(row.title)))
     if (found.length * 2 < annex.rows.length) continue
     const note = noteOf(lines.slice(0, label), PRINTED_WORDS[annex.lang].name, head?.[1])
     const from = above(label) + 1

@@ -8,7 +8,7 @@ import { PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
 import { annexColumnOf, type RowCells, unitIn } from '#shared/reading/table/rowWords.ts'
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'
 import type { RowRef } from '../operations.ts'
-import { wordsByPlace } from './takeAnnex.ts'
+import { incomeIn, type ListedIncome, wordsByPlace } from './takeAnnex.ts'
 
 type Lang = Plan['lang']
 
@@ -20,6 +20,7 @@ export type ImportedTaskSheet = {
   lang: Lang
   title: string
   entries: SheetEntry[]
+  income: ListedIncome[]
   /** The plan's total budget. */
   stated: SheetLine | undefined
   /** Whether the costs include the budgets of the goals and items. Null if that was undecided. */
@@ -98,11 +99,15 @@ export function takeTaskSheet({ text, tables }: DocumentText): ImportedTaskSheet
     const isSubtracted = lines
       .slice(0, end)
       .some((line) => isSumLine(line) && /^[-−]/u.test(line.cells.budget ?? ''))
+    const closing = lines
+      .slice(end + 1)
+      .map((line) => ({ line, income: incomeIn(line.cells, line.unit, lang) }))
     return {
       lang,
       title: heading.slice(0, heading.lastIndexOf(name)).replace(/:\s*$/u, ''),
       entries: entriesOf(lines, lang),
-      stated: lines.slice(end + 1).find((line) => isSumLine(line) && line.cells.number),
+      income: closing.flatMap(({ income }) => income ?? []),
+      stated: closing.find(({ line, income }) => !income && isSumLine(line) && line.cells.number)?.line,
       includesEntries: lines[end]?.cells.budget === pending ? null : isSubtracted,
       notes: [...above.slice(named + 1), ...texts.slice(place + 1)].filter(Boolean),
     }

@@ -12,6 +12,7 @@ import type { ReadText } from '../change/workingCopy.ts'
 import { readText, write } from '../write.ts'
 import { type RowSource, rowSources } from './rowSources.ts'
 import type { Annex } from './takeAnnex.ts'
+import { withListedIncome } from './withListedIncome.ts'
 
 /** A row has a target exactly if it is a goal, unless the annex has no such column. */
 function kindOf({ cells: { target }, entry }: RowSource): EntryKind {
@@ -92,13 +93,15 @@ function remarkSteps(text: ReadText, annex: Annex): Step[] {
 
 /** `unused` has the words of the annex that the text could not take. */
 export function withAnnexValues(body: Text, annex: Annex, newId: () => BlockId): Text & { unused: string[] } {
-  const { lang, unit } = annex
+  const { lang, includesEntries } = annex
   const after = (text: ReadText, operations: readonly Operation[]): Text =>
     applyToText(text, write(text, operations, newId).change)
   // A row without a title still has to be an entry.
   const rows = annex.rows.map((row) => ({ ...row, title: row.title || PRINTED_WORDS[lang].pending }))
-  const named = { lang, unit, rows }
-  const first = readText(body)
+  const named = { ...annex, rows }
+  // An empty budget cell would otherwise clear a row's income, where the rules take that for its cost.
+  const income = withListedIncome(body, annex.income, newId)
+  const first = readText(income.text)
   const matches = rowSources(first, rows)
   const complete = readText(after(first, missingEntries(matches, named, newId)))
   const remarked = readText(applyToText(complete, { steps: remarkSteps(complete, named), decisions: {} }))
@@ -111,8 +114,11 @@ export function withAnnexValues(body: Text, annex: Annex, newId: () => BlockId):
       ? []
       : [{ type: 'set', entry: { block, kind, index }, changes, keepsSentence: true, isInWords: true }]
   })
+  const isSaid = includesEntries === null || includesEntries === remarked.plan.budget?.costsIncludeEntries
+  if (!isSaid) operations.push({ type: 'costsInclude', entries: includesEntries })
   const { front, blocks } = after(remarked, operations)
   const unused = [
+    ...income.missing.map(({ title, words }) => `${PRINTED_WORDS[lang].income(title)} ${words}`),
     ...matches.flatMap(({ isReworded, cells }) => (isReworded ? (cells.title ?? []) : [])),
     ...found.flatMap(({ entry, cells, listed }) =>
       entry ? (listed.outdated ?? []) : Object.values(cells).filter(Boolean).join(' '),
