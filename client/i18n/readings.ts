@@ -40,6 +40,7 @@ const hansDoubts: Doubts = {
   partial: () => '这个数字只读懂了一部分',
   reworded: () => '这句话原先不计入，后来改动较大。要列入任务表吗？',
   descending: (readings) => `范围前大后小，应是 ${readings.join(' 还是 ')}？`,
+  'date-order': (readings) => `是 ${readings.join(' 还是 ')}？全文的日期都按此理解`,
   'month-number': ([all, others]) => `开头的数可能只是序号：是${all}月，还是${others}月？`,
 }
 const hantDoubts: Doubts = {
@@ -54,6 +55,7 @@ const hantDoubts: Doubts = {
   partial: () => '這個數字只讀懂了一部分',
   reworded: () => '這句話原先不計入，後來改動較大。要列入任務表嗎？',
   descending: (readings) => `範圍前大後小，應是 ${readings.join(' 還是 ')}？`,
+  'date-order': (readings) => `是 ${readings.join(' 還是 ')}？全文的日期都依此理解`,
   'month-number': ([all, others]) => `開頭的數可能只是編號：是${all}月，還是${others}月？`,
 }
 const enDoubts: Doubts = {
@@ -68,6 +70,7 @@ const enDoubts: Doubts = {
   'lost-dash': ([, other]) => `Other figures lost their dash; this may be ${other}`,
   partial: () => 'Only a part of this number was understood',
   descending: (readings) => `The range goes down; should it be ${readings.join(' or ')}?`,
+  'date-order': (readings) => `Is this ${readings.join(' or ')}? The plan’s other dates will follow`,
   'month-number': ([all, others]) => `The first number may only count a list: months ${all}, or ${others}?`,
 }
 

@@ -15,10 +15,21 @@ export function doubtQuestions(
   sums: readonly QuestionOf<'sum'>[],
 ): QuestionOf<'doubt'>[] {
   const withSum = new Set(sums.flatMap(({ row, doubt }) => (doubt ? row : [])))
+  // One answer orders all the plan's dates.
+  const [, ...laterDates] = rows.filter(({ entry }) => entry.doubt?.reason === 'date-order')
+  const settled = withSum.union(new Set(laterDates.map(({ key }) => key)))
   return rows
-    .filter(({ entry, key }) => hasOpenDoubt(entry) && !withSum.has(key))
+    .filter(({ entry, key }) => hasOpenDoubt(entry) && !settled.has(key))
     .map((row) => ({ kind: 'doubt', ...entryPlace(row), choices: choicesOf(row.entry) }))
 }
 
-export const doubtAnswers = ({ entry, choices }: QuestionOf<'doubt'>): QuestionAnswer[] =>
-  choices ? [] : [{ name: 'asShown', change: confirming(readingDecision(entry)) }]
+export function doubtAnswers({ entry, choices }: QuestionOf<'doubt'>): QuestionAnswer[] {
+  const { reason, readings = [] } = entry.doubt ?? {}
+  if (reason === 'date-order')
+    return (['day', 'month'] as const).map((order, at) => ({
+      name: 'dateOrder',
+      words: readings[at] ?? '',
+      change: confirming({ about: 'dates', order }),
+    }))
+  return choices ? [] : [{ name: 'asShown', change: confirming(readingDecision(entry)) }]
+}

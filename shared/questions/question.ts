@@ -65,9 +65,9 @@ export const isAskedInTable = ({ kind, row }: Question): boolean => kind !== 'su
 /** Check and the last look lead to the text for these: each sum has its chip there, and the budget its switch. */
 export const isAnsweredInText = ({ kind }: Question): boolean => kind === 'sum' || kind === 'combination'
 
-/** One undo step. It is a `change` where no operation covers it. `words` are those that it writes. */
+/** One undo step. It is a `change` where no operation covers it. `words` are those that it writes, or the reading that it chooses. */
 export type QuestionAnswer = {
-  name: 'drop' | 'keepRow' | 'asShown' | 'keepTotal' | 'correctTotal' | 'rewrite'
+  name: 'drop' | 'keepRow' | 'asShown' | 'keepTotal' | 'correctTotal' | 'rewrite' | 'dateOrder'
   words?: string
 } & ({ operation: Operation } | { change: Change })
 

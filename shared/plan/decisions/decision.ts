@@ -82,6 +82,8 @@ export const Decision = z
     z.object({ about: z.literal('lostDash'), ...OfBlock }),
     /** Whether the costs include the budgets of the goals and tasks. */
     z.object({ about: z.literal('costs'), includeEntries: z.boolean() }),
+    /** Whether the day or the month comes first in the plan's dates, such as 04/06. */
+    z.object({ about: z.literal('dates'), order: z.enum(['day', 'month']) }),
     /** The table gave a row another title, or deleted it. Both titles are hashed. */
     z.object({ about: z.literal('rename'), from: Hash, to: Hash }),
     /** These words are a name. A sentence that still has a former owner is found by it. */

@@ -13,6 +13,7 @@ type Outcome =
   | 'isRight'
   | 'isSum'
   | 'includeEntries'
+  | 'order'
   | 'hasCosts'
   | 'reason'
 type SubjectOf<One> = One extends unknown ? Omit<One, Outcome> : never
@@ -23,6 +24,7 @@ export type DecisionSubject = SubjectOf<Exclude<Decision, { about: 'anchor' }>> 
 function namesOf(subject: DecisionSubject): (string | number)[] {
   switch (subject.about) {
     case 'costs':
+    case 'dates':
       return []
     case 'name':
       return [shortHashOf(subject.name)]

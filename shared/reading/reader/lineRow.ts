@@ -4,8 +4,10 @@ import { lineRowOf } from '#shared/plan/blocks/row.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { isDoubtful } from './fields/doubts.ts'
 import type { Readings } from './fields/placed.ts'
+import { lineDateIn } from './phrases/lineDates.ts'
 import { looseMonths } from './phrases/looseMonths.ts'
 import { type RowSum, rowSums, totalOf } from './sums/rowSums.ts'
+import { parseTime, spellTime, type TimeConventions } from './values/time.ts'
 
 /** The rate of a line with no other cost stays the row's amount, and the account says how often it is paid. */
 function costsOf(block: Block): RowSum[] {
@@ -31,6 +33,17 @@ function withMonths(item: MonthlyItem): MonthlyItem {
   return phrase && fits ? { ...item, months: phrase.months, part: phrase.part } : item
 }
 
+/** A task without a month has that of its 04/06. It is asked about while nothing says which number comes first. */
+function withLineDate(item: MonthlyItem, conventions: TimeConventions): MonthlyItem {
+  const date = item.months.length === 0 && item.recurrence === null ? lineDateIn(item.quote) : undefined
+  if (date === undefined) return item
+  const readings = spellTime(date.words, conventions.isEnglish ? 'en' : 'zh-Hans', conventions)
+  const [time = '', other] = readings
+  if (other !== undefined) return { ...item, doubt: { reason: 'date-order', readings } }
+  const months = parseTime(time, conventions)?.months
+  return months ? { ...item, months: [...months], time } : item
+}
+
 /** The 400元 and 52人 of 每人400元，共52人 are no targets. */
 const isFigureOfCost = ({ value }: Goal, costs: readonly RowSum[]): boolean =>
   value !== null &&
@@ -46,6 +59,7 @@ export function asLineRow<T extends Readings>(
   found: T,
   plainGoal: () => Goal,
   isPlaced: boolean,
+  conventions: TimeConventions,
 ): T {
   const row = lineRowOf(written)
   if (row === undefined || written.cell || (row === 'none' && isPlaced)) return found
@@ -55,11 +69,9 @@ export function asLineRow<T extends Readings>(
   const costs = costsOf(block)
   const amount = totalOf(costs.map(({ sum }) => sum.amount))
   if (row === 'task') {
-    const monthly = found.monthly.map((item) => ({
-      ...withMonths(item),
-      amount,
-      doubt: isDoubtful(item) ? null : item.doubt,
-    }))
+    const monthly = found.monthly.map((item) =>
+      withLineDate({ ...withMonths(item), amount, doubt: isDoubtful(item) ? null : item.doubt }, conventions),
+    )
     // 招募新成员，力争达到20人 also sets a target. Beside a price, a figure is its count.
     const goals = rowSums(block).length > 0 ? [] : found.goals
     return { ...found, goals, monthly, ...priceOf(costs) }

@@ -10,7 +10,7 @@ import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import { mastheadOf } from '#shared/plan/blocks/masthead.ts'
 import { type BlockLabel, blockLabels, memoizedBlockLabels } from '#shared/plan/numbering/numbering.ts'
-import { allAbout, decidedBlocks, type Decisions } from '#shared/plan/decisions/decisions.ts'
+import { allAbout, decidedBlocks, decisionOn, type Decisions } from '#shared/plan/decisions/decisions.ts'
 import { ownerAnswersOf } from '#shared/plan/decisions/owners.ts'
 import {
   isDrop,
@@ -210,7 +210,11 @@ function planTextOf(
   last?: PlanText,
 ): PlanText {
   const blocks = withLineAnswers(withoutStruck(written), front.decisions)
-  const conventions = conventionsOf(blocks, front.period)
+  const conventions = conventionsOf(
+    blocks,
+    front.period,
+    decisionOn({ about: 'dates' }, front.decisions)?.order,
+  )
   const setting = { labels, review: front.summary ? null : reviewRange(blocks), conventions }
   const previous = last && isSameSetting(last, setting) ? last : null
   return {

@@ -271,7 +271,7 @@ function readText(block: Block, context: BlockContext, withTwins: boolean): Bloc
   if (row !== null) return found
   const isPlaced =
     context.recurrence !== null || context.stageMonths.length > 0 || context.sectionKind === 'goals'
-  return asLineRow(block, found, plainGoal, isPlaced)
+  return asLineRow(block, found, plainGoal, isPlaced, context)
 }
 
 /** The sections around the work. */

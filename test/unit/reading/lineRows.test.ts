@@ -1,9 +1,11 @@
 /** What position makes of an imported line, and the money and the members that its row gets. */
 import { describe, expect, test } from 'vitest'
 import { ceilingOf } from '#shared/plan/plan.ts'
+import { answersTo, openQuestions } from '#shared/questions/questions.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import { namedMembers } from '#shared/reading/table/namedMembers.ts'
+import { applyToText } from '#shared/writing/change/change.ts'
 import { importPlan } from '#shared/writing/import/importPlan.ts'
 import { withOwners } from '#shared/writing/import/withOwners.ts'
 import { readText } from '#shared/writing/write.ts'
@@ -267,5 +269,51 @@ describe('[R17] a member whom a line names', () => {
       written(text, { type: 'set', entry: entryWith(text, '换灯'), changes: { owners } }).plan.monthly[0]
         ?.owners
     expect([ownersAfter('王芳'), ownersAfter('')]).toEqual([['王芳'], []])
+  })
+})
+
+const datesOf = ({ plan }: ReadText) => plan.monthly.map(({ from }) => from?.slice(5) ?? null)
+
+describe('[R21] a date in figures', () => {
+  test.each([
+    ['03/05 Plant sale¶21/09 Apple day', ['05-03', '09-21']],
+    ['03/05 Plant sale¶9/21: Apple day', ['03-05', '09-21']],
+    ['Dates are dd/mm.¶03/05 Plant sale', ['05-03']],
+    ['- 03/05/2027 Plant sale¶- 21/09/2027 Apple day', ['05-03', '09-21']],
+    ['Plant sale 03/05¶Apple day 21/09¶Carols 12/12', ['05-03', '09-21', '12-12']],
+    ['07/07 Picnic', ['07-07']],
+    ['03/05 植树¶9/21 登山', ['03-05', '09-21']],
+    ['1/2 day of pruning¶24/7 access to the shed¶50/50 Raffle', []],
+  ])('%s needs no question', (body, dates) => {
+    const text = imported(body)
+    expect(datesOf(text)).toEqual(dates)
+    expect([openQuestions(text), text.plan.goals]).toEqual([[], []])
+  })
+
+  test('each line is a task, and one answer orders all their dates', () => {
+    const text = imported('03/05 Plant bulbs £60¶08/09 Apple day¶01/11/2027 Bonfire')
+    expect([datesOf(text), moneyOf(text).rows]).toEqual([
+      [null, null, null],
+      [60, null, null],
+    ])
+    const questions = openQuestions(text)
+    expect(questions).toHaveLength(1)
+    const outcomes = questions
+      .flatMap((one) => answersTo(one, text))
+      .map((answer) => {
+        const after = 'change' in answer ? readText(applyToText(text, answer.change)) : text
+        return [answer.words, ...datesOf(after), openQuestions(after).length]
+      })
+    expect(outcomes).toEqual([
+      ['3 May', '05-03', '09-08', '11-01', 0],
+      ['5 March', '03-05', '08-09', '01-11', 0],
+    ])
+  })
+
+  test('an older draft’s line gains no date', () => {
+    const { front, blocks } = imported('21/09 Apple day')
+    expect(datesOf(readText({ front, blocks: blocks.map(({ row: _row, ...block }) => block) }))).toEqual([
+      null,
+    ])
   })
 })

@@ -30,7 +30,7 @@ export type AnswerButton = {
 function labelOf({ name, words = '' }: QuestionAnswer, question: Asked): string {
   const own = messagesNow(tableQuestionWords)
   if (name === 'drop') return messagesNow(commandWords).keepWords
-  if (name === 'rewrite') return words
+  if (name === 'rewrite' || name === 'dateOrder') return words
   // A balance line at 0 may turn from a rest into an excess, whose sum is another.
   const parts = question.kind === 'wrong-total' && question.parts.value > 0 ? question.parts : null
   return name === 'correctTotal' && parts ? own.correctTo(sumText(parts)) : own[name]

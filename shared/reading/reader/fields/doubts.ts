@@ -17,6 +17,7 @@ export const DOUBTED: Partial<Record<string, FieldName>> = {
   'two-sums': 'budget',
   'unclear-sum': 'budget',
   'two-dates': 'due',
+  'date-order': 'due',
 }
 
 /** A goal's partly read figure may be its target or its budget, so the reason alone does not name the field. */

@@ -11,6 +11,7 @@ import { headerColumns, spacedColumns } from '../phrases/columnNames.ts'
 import { festivalIn } from '../phrases/festivals.ts'
 import { frequencyPhrase } from '../phrases/recurrence.ts'
 import { timesIn } from '../phrases/times.ts'
+import { lineDateIn } from '../phrases/lineDates.ts'
 import { looseMonths } from '../phrases/looseMonths.ts'
 import { topicOf } from '../sums/lines.ts'
 import { NAMES_INCOME, rowSums } from '../sums/rowSums.ts'
@@ -112,9 +113,11 @@ export const numericDateOf = (line: string): ReturnType<typeof dateLabel> =>
 export function hasDateAndWork(text: string): boolean {
   if (numericDateOf(text)) return true
   const line = text.slice(lineMarkerOf(text).length)
-  const [date] = looseMonths(line)
+  const [named] = looseMonths(line)
+  const date = named ?? lineDateIn(line)
   if (date === undefined) return startsWithOccasion(line) || startsWithFrequency(line)
-  if (date.months.length > MAX_TASK_MONTHS || isPeriodLine(line) || labelledTime(line) !== null) return false
+  if ((named?.months.length ?? 0) > MAX_TASK_MONTHS || isPeriodLine(line) || labelledTime(line) !== null)
+    return false
   const [before, after] = [line.slice(0, date.start), line.slice(date.end)]
   if (PAST_OR_OFF.test(before) || hasNoTasks(after.replace(/^[\s\p{P}]+/u, ''))) return false
   return /\p{L}{2}/u.test((before + after).replace(AROUND_DATE, ''))
@@ -126,7 +129,7 @@ export const isEmptyMonth = (text: string): boolean =>
 
 export function startsWithTime(text: string): boolean {
   const line = text.slice(lineMarkerOf(text).length)
-  const [date] = looseMonths(line)
+  const date = looseMonths(line)[0] ?? lineDateIn(line)
   if (date === undefined) return startsWithFrequency(line)
   return /^(?:in |during |on )?$/iu.test(line.slice(0, date.start))
 }

@@ -5,6 +5,7 @@ import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { type NewBlock, undatedItem } from '../items/monthRun.ts'
 import { isTitle } from '../front/sections.ts'
 import { goalsIn } from '../goals/goals.ts'
+import { withoutLineDate } from '../phrases/lineDates.ts'
 import { looseMonths } from '../phrases/looseMonths.ts'
 import { TABLE, UNFINISHED } from '../text/lines.ts'
 import {
@@ -162,7 +163,10 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     if (kind === 'paragraph' && isEmptyMonth(text)) return decided(block, 'none')
     const isTask = dated[at] && list === 'other' && !isAim(text) && (isInSchedule[at] || startsWithTime(text))
     // A sentence with a date and a target may be a task, a goal or both, and the rules for prose say which.
-    if (isTask && (isPricedLine(text, true) || (kind === 'paragraph' && goalsIn(text).length === 0))) {
+    if (
+      isTask &&
+      (isPricedLine(text, true) || (kind === 'paragraph' && goalsIn(withoutLineDate(text)).length === 0))
+    ) {
       hasTasks = true
       return asTask(block)
     }
