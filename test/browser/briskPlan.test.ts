@@ -66,7 +66,9 @@ const JOURNEYS = [
       13|趣味运动会|10月|何建国|2,500|
       14|年终茶话会|年终|孙莉|800|
       其他经费（见正文）|1,100|
-      合计|29,000|收入30000元；尚余1000元`,
+      合计|29,000|收入30000元；尚余1000元
+      收入：经费回拨|30,000|
+      正文所列经费：报刊（700元）＋办公用品（400元）＝1100元`,
   },
   {
     locale: 'zh-TW',
@@ -122,7 +124,9 @@ const JOURNEYS = [
       13|登高|10月|黃志偉|700|
       14|歲末聯歡|歲末|鄭美玲|900|
       其他經費（見內文）|700|
-      合計|23,700|收入26000元；尚餘2300元`,
+      合計|23,700|收入26000元；尚餘2300元
+      收入：會費收入|26,000|
+      內文所列經費：文具（500元）＋郵資（200元）＝700元`,
   },
   {
     locale: 'en-GB',
@@ -177,7 +181,10 @@ const JOURNEYS = [
       12|Bulb planting|October|Dev Patel|90|
       13|Wreath evening|December|Priya Nair|110|
       Other costs (see the text)|420|
-      Total|2,085|Estimate; Income £2,400; £315 left`,
+      Total|2,085|Estimate; Income £2,400; £315 left
+      Income: Plant fair|900|
+      Income: Subscriptions|1,500|
+      Costs in the text: Insurance (£180) + Water (£240) = £420`,
   },
 ] as const
 

@@ -1,10 +1,16 @@
 /** The questions that the task table asks in its rows, and the ways to them from an import and from 检查. */
 import { expect, test } from 'vitest'
+import * as Y from 'yjs'
+import { writeBlocks } from '#shared/text/toDoc.ts'
+import { documentOf } from '#shared/reading/inputs/textToBlocks.ts'
+import { importPlan } from '#shared/writing/import/importPlan.ts'
+import { withOwners } from '#shared/writing/import/withOwners.ts'
 import { DOUBTFUL, SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { violations } from '../harness/axe.ts'
+import { testId } from '../harness/ids.ts'
 import { boxOf } from '../pages/controls.ts'
 import { mount, type MountedPlan, mountPath, PHONE } from './harness/mount.ts'
-import { mountTable, TABLE_PLAN } from './harness/table.ts'
+import { mountTable, rowsOf, storedPlan, TABLE_PLAN } from './harness/table.ts'
 
 const focus = (plan: MountedPlan) => expect.poll(() => plan.table.focused())
 const text = (plan: MountedPlan) => expect.poll(() => plan.editor.content())
@@ -177,4 +183,38 @@ test('[R5] 检查 offers the plan’s years for a masked one, and one answer fil
   await text(plan).toMatch(/继续抓好2026年的教师培训工作.*2026年办好食堂/su)
   await plan.press('ControlOrMeta+z')
   await text(plan).toContain('继续抓好20xx年的教师培训工作')
+})
+
+/** A plan whose lines were decided as they arrived. */
+function jotted(text: string, people: string[] = []): Y.Doc {
+  const { front, blocks } = withOwners(importPlan(documentOf(text), testId), people)
+  const doc = new Y.Doc()
+  writeBlocks(doc, front, blocks)
+  return doc
+}
+
+test('[R21] one answer says whether the day or the month comes first, for every line', async () => {
+  const plan = await mountTable(jotted('Garden club plan 2027\n03/05 Seed swap\n08/09 Apple day'))
+  const { table } = plan
+  await expect.poll(() => table.row('Seed swap').answers()).toEqual(['3 May', '5 March', '更正…'])
+  expect(await table.row('Apple day').answers()).toEqual([])
+  await table.row('Seed swap').answer('3 May')
+  await rowsOf(plan).toEqual(['5 03/05 Seed swap', '9 08/09 Apple day'])
+})
+
+test('a jotted line is listed without its owner and its sum, and a new title keeps both', async () => {
+  const plan = await mountTable(jotted('2027年工作计划\n3月\n修剪花木 罗志明 450', ['罗志明']))
+  const { table } = plan
+  await expect.poll(() => table.rows.locator('.task-title').allTextContents()).toEqual(['修剪花木'])
+  await table.row('修剪花木').edit('title')
+  await plan.press('Home')
+  await plan.type('春季')
+  await plan.press('Enter')
+  await expect.poll(() => table.rows.locator('.task-title').allTextContents()).toEqual(['春季修剪花木'])
+  await table.row('修剪花木').set('title', '补种树苗')
+  await expect
+    .poll(async () => (await storedPlan(plan)).monthly)
+    .toMatchObject([
+      { title: expect.stringMatching(/^补种树苗/u), owners: ['罗志明'], amount: { value: 450 } },
+    ])
 })

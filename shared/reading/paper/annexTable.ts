@@ -16,7 +16,7 @@ import {
 import { moneyWithUnit, showAmount } from '../render/notes.ts'
 import type { RenderedTable } from '../render/tree.ts'
 import { sumWords } from '../table/costRows.ts'
-import { incomeRows, type SumRow } from '../table/incomeRows.ts'
+import { incomeRows, type NamedSum } from '../table/incomeRows.ts'
 import { boundNote, costNote, PRINTED_WORDS, printedRows } from '../table/printedRows.ts'
 import { capitalised, compactTitle } from '../table/shortTitle.ts'
 import type { TaskTable } from '../table/table.ts'
@@ -24,13 +24,13 @@ import { TABLE_WORDS } from '../table/words.ts'
 import { taskGrid } from './taskGrid.ts'
 
 /** The text already lists the costs, so they get one line here. Without it, an empty column would say that there are none. */
-function sumRows(table: TaskTable, plan: Plan): SumRow[] {
+function sumRows(table: TaskTable, plan: Plan): NamedSum[] {
   const { rows, totals, costs, combination, lang } = table
   const words = PRINTED_WORDS[lang]
   const [uncounted, stated] = [uncountedSums(plan).length, plan.budget?.stated?.amount]
   const entries = sumsByCurrency(rows.flatMap(({ cost }) => cost ?? []))
   const others = sumsByCurrency(costs.map(({ amount }) => amount))
-  const named = (name: string, sums: readonly Amount[], notes: readonly string[] = []): SumRow[] =>
+  const named = (name: string, sums: readonly Amount[], notes: readonly string[] = []): NamedSum[] =>
     sums.map((amount, at) => ({
       name,
       amount,

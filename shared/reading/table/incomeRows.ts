@@ -6,10 +6,10 @@ import { firstClause } from './shortTitle.ts'
 import type { TaskTable } from './table.ts'
 
 /** A printed row that has a name in place of a number and a title. */
-export type SumRow = { name: string; amount: Amount; note: string }
+export type NamedSum = { name: string; amount: Amount; note: string }
 
 /** A task's income is named after that task, because its own words say too little: "hoping to make". */
-export function incomeRows({ income, rows, lang }: Pick<TaskTable, 'income' | 'rows' | 'lang'>): SumRow[] {
+export function incomeRows({ income, rows, lang }: Pick<TaskTable, 'income' | 'rows' | 'lang'>): NamedSum[] {
   const lines = new Map(
     rows.flatMap(({ block, cells, entry }) =>
       entry.source === 'block' ? [[block, firstClause(cells.title)]] : [],
