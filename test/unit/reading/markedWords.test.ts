@@ -101,7 +101,10 @@ test('[R13] a mark survives other formats, JSON and next year’s copy, and is n
   ]
   const formatted = {
     ...plain,
-    blocks: plain.blocks.map((block, at) => (at === 1 ? { ...block, marks: formats } : block)),
+    // As a paragraph, the line is a row only by its mark.
+    blocks: plain.blocks.map((block, at): Block =>
+      at === 1 ? { id: block.id, kind: 'paragraph', text: block.text, marks: formats } : block,
+    ),
   }
   const passages = [{ start: 4, end: 14 }]
   const marked = formatted.blocks.map((block, at): Block => {
