@@ -127,7 +127,7 @@ const findEntries = (block: Block, context: BlockContext, withTwins: boolean): E
     if (!isChosenRow(own)) return applyMarks(own, context, readText(own, context, withTwins))
     // The row that she chose takes its values from the one that the line's style gives.
     const unmarked = readText({ ...own, marks: undefined }, context, withTwins)
-    return asLineRow(own, applyMarks(own, context, unmarked), false)
+    return asLineRow(own, applyMarks(own, context, unmarked), false, context)
   })
 
 /** A row's cell for owners comes before an answer. The writer reads a row's other cells with the same context. */
@@ -271,7 +271,7 @@ function readText(block: Block, context: BlockContext, withTwins: boolean): Bloc
   if (row !== null) return found
   const isPlaced =
     context.recurrence !== null || context.stageMonths.length > 0 || context.sectionKind === 'goals'
-  return asLineRow(block, found, isPlaced)
+  return asLineRow(block, found, isPlaced, context)
 }
 
 /** The sections around the work. */

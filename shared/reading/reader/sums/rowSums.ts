@@ -60,16 +60,14 @@ function clauseOf(text: string, own: Span, previous?: Span, next?: Span): string
   return `${lead.split(CLAUSE_END).at(-1)} ${isLeadOfNext || /^ \p{Script=Han}/u.test(after) ? '' : after}`.trim()
 }
 
-function pricesIn(block: LiveBlock): WorkedPrice[] {
-  const { text } = block
+/** The figures of a row's words that may be money, with or without a currency. */
+export function pricesIn(text: string, isGoal = false): WorkedPrice[] {
   const written = valuesOf(text)
   const labelled = fieldsIn(text).map(({ start, to }) => ({ start, end: to }))
   const number = { start: 0, end: markerLength(text) }
   const { prices, counts } = bareFiguresIn(text, [...written, ...labelled, number])
   // A goal's bare figure is its target.
-  const all = [...written, ...(block.kind === 'goal' && lineRowOf(block) !== 'task' ? [] : prices)].toSorted(
-    (a, b) => a.start - b.start,
-  )
+  const all = [...written, ...(isGoal ? [] : prices)].toSorted((a, b) => a.start - b.start)
   return withRates(text, all, counts)
 }
 
@@ -162,7 +160,7 @@ export type RowSum = LineSum & { isWorked: boolean }
 export const rowSums = memoizeWeak((block: LiveBlock): RowSum[] => {
   // A task that she makes a goal keeps its cost.
   const row = block.kind === 'monthlyItem' && lineRowOf(block) ? 'task' : lineRowOf(block)
-  const prices = pricesIn(block)
+  const prices = pricesIn(block.text, block.kind === 'goal' && row !== 'task')
   const text = plainForm(block.text)
   const found = sumsOf(block, prices)
   const isBudgetLine = row === 'cost' || row === 'income'
