@@ -16,7 +16,7 @@ import { reverseByMerge } from './mergeUndo.ts'
 declare module '@tiptap/core' {
   interface EditorEvents {
     /** She has chosen which row these lines are. */
-    rowsChosen: BlockId[]
+    rowsChosen: ReadonlySet<BlockId>
   }
 }
 
@@ -45,7 +45,7 @@ export function applyToEditor(editor: Editor, change: Change): void {
   const chosen = change.steps.flatMap((step) =>
     step.type === 'set' && step.attributes.row ? step.block : [],
   )
-  if (chosen.length > 0) editor.emit('rowsChosen', chosen)
+  if (chosen.length > 0) editor.emit('rowsChosen', new Set(chosen))
 }
 
 /** Does the operations as one undo step. Returns those that were refused, by their index. */

@@ -69,7 +69,7 @@ export function watchLeftLines(editor: Editor, roster: () => Roster): () => void
     clearTimeout(timer)
     timer = setTimeout(store)
   }
-  const onChosen = (ids: readonly unknown[]): void => storeOwners(editor, new Set(ids), roster())
+  const onChosen = (ids: Ids): void => storeOwners(editor, ids, roster())
   // Losing the focus is a transaction too.
   editor.on('transaction', onTransaction).on('rowsChosen', onChosen)
   return () => {

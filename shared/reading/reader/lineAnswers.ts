@@ -14,7 +14,7 @@ type Kind = 'goal' | 'item'
 
 export const ROW_OF_MARK = { goal: 'goal', item: 'task', checked: undefined } as const
 
-export const entryMarksOf = ({ marks = [] }: Block): EntryMark[] =>
+export const entryMarksOf = ({ marks = [] }: Pick<Block, 'marks'>): EntryMark[] =>
   marks.flatMap((mark) => (mark.name === READ_AS && mark.as !== 'checked' ? mark : []))
 
 /** Whether a line says nothing outside these words, apart from its number and its labelled fields. */
@@ -24,7 +24,7 @@ export const isWholeLine = (text: string, { start, end }: Span): boolean =>
   )
 
 /** The mark that was put on all of a line. Edits may have left only pieces of it. Undefined if there are other marks. */
-export function lineMarkOf(block: Block): EntryMark | undefined {
+export function lineMarkOf(block: Pick<Block, 'marks'>): EntryMark | undefined {
   const [first, ...others] = entryMarksOf(block)
   return first && first.key < 0 && others.every(({ key }) => key === first.key) ? first : undefined
 }

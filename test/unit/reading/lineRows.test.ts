@@ -103,8 +103,8 @@ describe('[R21] position', () => {
     ['leftOut', { rows: [null] }],
   ] as const)('an older task has its newly found sum once she says %s', (as, money) => {
     const text = textOf(sourceOf('二、每月安排¶7月¶慰问8户，每户500'))
-    const [sum] = text.plan.budget.leftOut
-    expect(moneyOf(written(text, { type: 'sum', sum, as }))).toEqual({ ...NONE, ...money })
+    const answers = (text.plan.budget?.leftOut ?? []).map((sum) => ({ type: 'sum', sum, as }) as const)
+    expect(moneyOf(written(text, ...answers))).toEqual({ ...NONE, ...money })
   })
 })
 

@@ -5,21 +5,21 @@ import type { ReadText } from '#shared/writing/change/workingCopy.ts'
 import type { Operation, RowRef } from '#shared/writing/operations.ts'
 import { applyToText } from '#shared/writing/change/change.ts'
 import { readText } from '#shared/writing/write.ts'
+import { testId } from '../../harness/ids.ts'
 import { costsIn, entryWith, linesIn, planOf, rowsIn, written } from '../../harness/operations.ts'
 import { accepted, inBothOrders, operation, retype, shared } from '../merge/apart.ts'
 
 /** A plan whose last line is a paragraph that she typed. */
 function typed(line: string): ReadText {
   const { front, blocks } = planOf(`## ${/\p{Script=Han}/u.test(line) ? '其他' : 'Notes'}\n…`, decideRows)
-  const last = blocks.at(-1)
   return readText({
     front,
-    blocks: blocks.with(-1, { id: last.id, kind: 'paragraph', text: line, row: 'none' }),
+    blocks: blocks.with(-1, { id: testId(), kind: 'paragraph', text: line, row: 'none' }),
   })
 }
 
 function choice({ blocks }: ReadText, kind: RowRef['kind'] | 'plain'): Operation {
-  const { id, text } = blocks.at(-1)
+  const { id = testId(), text = '' } = blocks.at(-1) ?? {}
   const of = { block: id, start: 0, end: text.length }
   return kind === 'plain' ? { type: 'plain', of } : { type: 'kind', of, kind }
 }
