@@ -1,5 +1,5 @@
 /** Which line, sum or row a member's decision is about. */
-export { entryMarksOf, isWholeLine, lineMarkOf } from './lineAnswers.ts'
+export { entryMarksOf, isWholeLine, lineMarkOf } from './items/lineMarks.ts'
 export {
   basisOf,
   decisionOf,

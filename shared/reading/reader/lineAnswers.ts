@@ -1,33 +1,15 @@
 /** A line that a member made a goal or a task stays one, however much of it is retyped. */
 import { allAbout, type Decisions } from '#shared/plan/decisions/decisions.ts'
 import type { Block } from '#shared/plan/blocks/block.ts'
-import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { Mark } from '#shared/plan/blocks/marks.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { READ_AS, type ReadAs } from '#shared/plan/blocks/readAs.ts'
+import { READ_AS } from '#shared/plan/blocks/readAs.ts'
 import { overlap } from './fields/spans.ts'
+import { entryMarksOf, isWholeLine, lineMarkOf, ROW_OF_MARK } from './items/lineMarks.ts'
 import { markerLength } from './items/proseTask.ts'
-import { sentencesIn, type Span } from './text/clauses.ts'
+import { sentencesIn } from './text/clauses.ts'
 
-type EntryMark = Mark & ReadAs
 type Kind = 'goal' | 'item'
-
-export const ROW_OF_MARK = { goal: 'goal', item: 'task', checked: undefined } as const
-
-export const entryMarksOf = ({ marks = [] }: Pick<Block, 'marks'>): EntryMark[] =>
-  marks.flatMap((mark) => (mark.name === READ_AS && mark.as !== 'checked' ? mark : []))
-
-/** Whether a line says nothing outside these words, apart from its number and its labelled fields. */
-export const isWholeLine = (text: string, { start, end }: Span): boolean =>
-  !/[\p{L}\p{N}]/u.test(
-    text.slice(Math.min(start, markerLength(text)), start) + withoutLabelled(`.${text.slice(end)}`),
-  )
-
-/** The mark that was put on all of a line. Edits may have left only pieces of it. Undefined if there are other marks. */
-export function lineMarkOf(block: Pick<Block, 'marks'>): EntryMark | undefined {
-  const [first, ...others] = entryMarksOf(block)
-  return first && first.key < 0 && others.every(({ key }) => key === first.key) ? first : undefined
-}
 
 function withLineMark(block: Block, kind: Kind): Block {
   const { text, marks = [] } = block

@@ -5,7 +5,7 @@ import { isDoubtful } from './fields/doubts.ts'
 import type { Readings } from './fields/placed.ts'
 import { lineDateIn } from './phrases/lineDates.ts'
 import { looseMonths } from './phrases/looseMonths.ts'
-import { lineRowOf } from './rowOfLine.ts'
+import { lineRowOf } from './items/rowOfLine.ts'
 import { type RowSum, rowSums, totalOf } from './sums/rowSums.ts'
 import { parseTime, spellTime, type TimeConventions } from './values/time.ts'
 

@@ -289,14 +289,14 @@ describe('[R17] a member whom a line names', () => {
   })
 })
 
-describe('[R21] a list of jotted lines', () => {
-  const tasksOf = (body: string) =>
-    imported(body).plan.monthly.map(({ months, owners, amount }) => [
-      months.join(),
-      owners.join(),
-      amount?.value,
-    ])
+const tasksOf = (body: string) =>
+  imported(body).plan.monthly.map(({ months, owners, amount }) => [
+    months.join(),
+    owners.join(),
+    amount?.value,
+  ])
 
+describe('[R21] a list of jotted lines', () => {
   test('gives a line its own date, and not the month that starts the line above', () =>
     expect(
       tasksOf('1月送春联¶三八节发围巾¶4月修球台¶劳动节 5月 评先进¶9月办讲座¶年底对账').map(

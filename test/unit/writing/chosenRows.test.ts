@@ -14,7 +14,7 @@ function typed(line: string): ReadText {
   const { front, blocks } = planOf(`## ${/\p{Script=Han}/u.test(line) ? '其他' : 'Notes'}\n…`, decideRows)
   return readText({
     front,
-    blocks: blocks.with(-1, { id: testId(), kind: 'paragraph', text: line, row: 'none' }),
+    blocks: blocks.with(blocks.length - 1, { id: testId(), kind: 'paragraph', text: line, row: 'none' }),
   })
 }
 

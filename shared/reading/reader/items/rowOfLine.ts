@@ -1,7 +1,7 @@
 /** Which row a line is: the one that a member chose, or else the one that its position and its style give. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { LineRow } from '#shared/plan/blocks/row.ts'
-import { isWholeLine, lineMarkOf, ROW_OF_MARK } from './lineAnswers.ts'
+import { isWholeLine, lineMarkOf, ROW_OF_MARK } from './lineMarks.ts'
 
 type Line = Pick<Block, 'kind' | 'text' | 'row' | 'marks'>
 
