@@ -4,7 +4,6 @@ import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { kindOf, overlap, quoteSpan, type Reading } from '#shared/reading/reader/entries.ts'
-import { isPricedLine } from '#shared/reading/reader/lines.ts'
 import { monthHeadingOf } from '#shared/reading/reader/values.ts'
 import { signatureLines } from '#shared/reading/render/signatures.ts'
 import { type PlacedSum, sumsAt } from '#shared/writing/costs/sums.ts'
@@ -138,17 +137,15 @@ export function mayBeCost(typed: TypedPlanState, sums: readonly PlacedSum[]): bo
 }
 
 /** A paragraph's figure without a currency is no sum until its line is a cost: 报刊 700. */
-function isPricedParagraph(typed: TypedPlanState, line: AnswerLine): boolean {
-  const [block] = blocksOfLine(typed, line.name.block)
-  return block?.kind === 'paragraph' && entriesIn(typed, line).length === 0 && isPricedLine(block.text)
-}
+const hasBarePrice = (typed: TypedPlanState, { name }: AnswerLine): boolean =>
+  /\d/u.test(textOfBlockId(typed, name.block)) &&
+  keepsWords(typed, [{ type: 'kind', of: name, kind: 'cost' }])
 
 export const offersCost = (typed: TypedPlanState, subject: AnswerSubject): boolean =>
-  bodyOf(subject).every(
-    (line) =>
-      mayBeCost(typed, sumsInLine(typed, line)) ||
-      (subject.scope !== 'words' && isPricedParagraph(typed, line)),
-  )
+  bodyOf(subject).every((line) => {
+    const sums = sumsInLine(typed, line)
+    return sums.length > 0 ? mayBeCost(typed, sums) : subject.scope === 'line' && hasBarePrice(typed, line)
+  })
 
 /** Whether the writer does these operations without changing a word. */
 function keepsWords(typed: TypedPlanState, operations: readonly Operation[]): boolean {

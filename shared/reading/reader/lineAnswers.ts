@@ -7,7 +7,8 @@ import { READ_AS } from '#shared/plan/blocks/readAs.ts'
 import { overlap } from './fields/spans.ts'
 import { entryMarksOf, isWholeLine, lineMarkOf, ROW_OF_MARK } from './items/lineMarks.ts'
 import { markerLength } from './items/proseTask.ts'
-import { sentencesIn } from './text/clauses.ts'
+import { monthPhrases } from './phrases/dates.ts'
+import { sentencesIn, type Span } from './text/clauses.ts'
 
 type Kind = 'goal' | 'item'
 
@@ -16,10 +17,14 @@ function withLineMark(block: Block, kind: Kind): Block {
   const own = lineMarkOf(block)
   if (own ? isWholeLine(text, { start: own.from, end: own.to }) : entryMarksOf(block).length > 0) return block
   const { as = kind, months = '' } = own ?? {}
-  // In prose, a sentence that has none of the mark is new, and may be another row.
-  const isProse = block.row !== ROW_OF_MARK[kind]
-  const pieces = isProse ? entryMarksOf(block).map(({ from, to }) => ({ start: from, end: to })) : []
-  const touched = sentencesIn(text).filter((sentence) => pieces.some((piece) => overlap(piece, sentence)))
+  const pieces = entryMarksOf(block).map(({ from, to }) => ({ start: from, end: to }))
+  const isNew = (sentence: Span): boolean => !pieces.some((piece) => overlap(piece, sentence))
+  const sentences = sentencesIn(text)
+  // A new sentence may be another row. In a line that is one row, that takes a date of its own.
+  const isDivided =
+    block.row !== ROW_OF_MARK[kind] ||
+    sentences.some((one) => isNew(one) && monthPhrases(text.slice(one.start, one.end)).length > 0)
+  const touched = isDivided ? sentences.filter((one) => !isNew(one)) : []
   const [from, to] = [
     Math.max(markerLength(text), touched[0]?.start ?? 0),
     touched.at(-1)?.end ?? text.length,

@@ -124,7 +124,7 @@ export function taskTableOf(plan: CostedPlan, blocks: readonly TableBlock[]): Ta
     if (opened && opened.level <= Math.max(2, section?.level ?? Infinity)) section = opened
     if (!isFirst(block)) continue
     // Not spread, which is slow after another property. This runs for all rows in each pause of typing.
-    for (const { kind, index, entry, cells } of rowsOf(block))
+    for (const { kind, index, entry, cells, isLine } of rowsOf(block))
       rows.push({
         key: `${id} ${kind} ${index}`,
         block: id,
@@ -136,6 +136,7 @@ export function taskTableOf(plan: CostedPlan, blocks: readonly TableBlock[]): Ta
         cost: costs.get(entry) ?? null,
         leftOut: leftOut.get(entry) ?? null,
         section: section ?? null,
+        ...(isLine && { isLine }),
       })
   }
   const money = moneyOfPlan(plan, budget)

@@ -73,7 +73,10 @@ test('a row of a table that gave no rows is named by its longest cell, from any 
 })
 
 test('a line can be only a cost if it is clear which sum that is, and what it comes to', () => {
-  const lines = ['租车600元', '门票每人40元', '横幅80元，矿泉水120元', '带好雨具']
+  const lines = ['租车600元', '门票每人40元', '横幅80元，矿泉水120元', '带好雨具', '报刊 700', '去301室']
   const text = planOf(`## 一、备忘\n${lines.join('\n\n')}`)
-  expect(lines.filter((line) => offersCost(typedOf(text), lineWith(text, line)))).toEqual(['租车600元'])
+  expect(lines.filter((line) => offersCost(typedOf(text), lineWith(text, line)))).toEqual([
+    '租车600元',
+    '报刊 700',
+  ])
 })

@@ -297,6 +297,12 @@ const tasksOf = (body: string) =>
   ])
 
 describe('[R21] a list of jotted lines', () => {
+  test('keeps the last month’s second task if all lines have a blank one between them', () =>
+    expect(moneyOf(imported('二、每月安排¶¶3月¶¶棋赛 500¶¶12月¶¶茶话会 800¶¶换灯管 300'))).toEqual({
+      ...NONE,
+      rows: [500, 800, 300],
+    }))
+
   test('gives a line its own date, and not the month that starts the line above', () =>
     expect(
       tasksOf('1月送春联¶三八节发围巾¶4月修球台¶劳动节 5月 评先进¶9月办讲座¶年底对账').map(

@@ -20,8 +20,8 @@ function under(section: keyof typeof HEADINGS, body: string): Text {
 }
 const titlesIn = (text: Text): string[] => rowsIn(text).map(({ cells }) => cells.title)
 
-test.each(['寒假走访退休职工。', '4/9 举办棋赛', 'We hope to start a choir.', '3月：茶话会，电话 8500'])(
-  '[R12] the table offers no line and no bare figure: %s',
+test.each(['寒假走访退休职工。', '4/9 举办棋赛', 'We hope to start a choir.', '3月：茶话会，在305会议室'])(
+  '[R12] the table offers no line, and no figure that is no price: %s',
   (body) => expect(openQuestions(under('work', body))).toEqual([]),
 )
 

@@ -5,7 +5,8 @@ import { monthPhrases } from '../phrases/dates.ts'
 import { hasDateAndWork, isPricedLine, labelOf, lineMarkerOf } from './listLines.ts'
 
 export const startsLine = ({ lead }: NewBlock): boolean => lead?.includes('\n') !== false
-export const hasBlankAbove = ({ lead }: NewBlock): boolean => /\n[^\S\n]*\n/u.test(lead ?? '')
+const BLANK_LINE = /\n[^\S\n]*\n/u
+export const hasBlankAbove = ({ lead }: NewBlock): boolean => BLANK_LINE.test(lead ?? '')
 
 /** we have allowed £140: words after a semicolon that only price the task before them. */
 const isPrice = (text: string): boolean => /^\s*\p{Ll}/u.test(text) && isPricedLine(text, true)
@@ -40,9 +41,10 @@ const indentOf = ({ lead }: NewBlock): number => /[^\n]*$/u.exec(lead ?? '')?.[0
  */
 export function releaseFollowers(blocks: readonly NewBlock[]): NewBlock[] {
   const lastMonth = blocks.findLastIndex(({ monthHeading }) => monthHeading)
-  const isSpaced = blocks.some(
-    (one, at) => at < lastMonth && one.months?.length && !one.monthHeading && hasBlankAbove(one),
-  )
+  // Markdown has a blank line between all its lines, also below a month.
+  const isSpaced =
+    BLANK_LINE.test(blocks[lastMonth]?.monthHeading ?? '') ||
+    blocks.some((one, at) => at < lastMonth && one.months?.length && !one.monthHeading && hasBlankAbove(one))
   const inline = [...blocks.keys()].filter((at) => runsIntoTask(blocks[at]))
   const followed = inline.filter((at) => {
     const next = blocks[at + 1]

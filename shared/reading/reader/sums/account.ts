@@ -13,7 +13,7 @@ import { claimsOf } from './claims.ts'
 import { isDoubtful } from '../fields/doubts.ts'
 import { costOf } from './entryCost.ts'
 import type { FoundSum } from './found.ts'
-import { linesWithSums, type SumText, withoutDuplicates } from './lines.ts'
+import { linesWithSums, type SumLine, type SumText, withoutDuplicates } from './lines.ts'
 import { totalOf } from './rowSums.ts'
 import { isEqualByValue } from '../items/readerState.ts'
 import { type SumAccount, isAuthored, isBudgetLine, openAccounts } from './proposals.ts'
@@ -194,9 +194,18 @@ function budgetOf(accounts: readonly SumAccount[], decisions: Decisions): Budget
   }
 }
 
+/** A task may have its budget from a column or from an old correction, and then keeps that. */
+function withoutNeedlessOffers({ monthly }: Plan, lines: readonly SumLine[]): readonly SumLine[] {
+  if (!lines.some(({ isOffer }) => isOffer)) return lines
+  const priced = new Set(
+    monthly.flatMap(({ block, amount, words }) => (amount || words?.budget ? block : [])),
+  )
+  return lines.filter(({ isOffer, blocks }) => !isOffer || !blocks.some(({ id }) => priced.has(id)))
+}
+
 /** Every sum of the text in order, with its role. */
 export function sumAccountsOf(plan: Plan, text: SumText, decisions: Decisions = {}): SumAccount[] {
-  const lines = linesWithSums(plan, text)
+  const lines = withoutNeedlessOffers(plan, linesWithSums(plan, text))
   const claims = claimsOf(plan, lines, withoutDuplicates(text))
   const all = openAccounts(plan, lines, claims, text.conventions.currency, decisions)
   const accounts = all.filter(({ isAsked, isDecided, line }) => !isAsked && (isDecided || !line.isOffer))
