@@ -16,7 +16,7 @@ import { getBytes, getJson, releasedFile, releasedJson, startOnReleased } from '
 import { TestApp } from '../harness/testApp.ts'
 import { textFor, withStore } from '../harness/testServer.ts'
 import { todaysCode } from '../harness/upgrade/code.ts'
-import { factsOf } from '../harness/upgrade/facts.ts'
+import { differences, factsOf } from '../harness/upgrade/facts.ts'
 
 /** What the release made of choosing our version in each of a plan's conflicts. */
 type Chosen = { plan: PlanId; outcomes: string[]; lines: string[]; facts: string[] }
@@ -50,21 +50,22 @@ test.each(['gongni.sqlite', 'backup.sqlite'])(
   },
 )
 
-test.each(['decided', 'english'])(
-  '[O5] the draft %s of 2ca0a5b keeps its decisions and answers',
-  async (name) => {
-    const plan = plans[name]
-    const { doc } = await releasedApp().store.texts.load(plan)
-    expect(factsIn(doc)).toEqual(expected.facts[plan])
-    const text = readText(blocksOfDoc(doc))
-    expect(
-      [...openQuestions(text), ...checkText(blocksOfDoc(doc)).contradictions].map(({ kind }) => kind),
-    ).toEqual(
-      // The table no longer offers lines.
-      expected.questions[plan].filter((kind: string) => kind !== 'lines'),
-    )
-  },
-)
+test.each([
+  ['decided', []],
+  // A task's figure without a currency is newly found. It is dashed, and changes no total.
+  ['english', ['+ tu undecided Seed swap | 300£']],
+])('[O5] the draft %s of 2ca0a5b keeps its decisions and answers', async (name, found) => {
+  const plan = plans[name]
+  const { doc } = await releasedApp().store.texts.load(plan)
+  expect(differences(expected.facts[plan], factsIn(doc))).toEqual(found)
+  const text = readText(blocksOfDoc(doc))
+  expect(
+    [...openQuestions(text), ...checkText(blocksOfDoc(doc)).contradictions].map(({ kind }) => kind),
+  ).toEqual(
+    // The table no longer offers lines.
+    [...found.map(() => 'sum'), ...expected.questions[plan].filter((kind: string) => kind !== 'lines')],
+  )
+})
 
 test('[L7][O5] each conflict that 2ca0a5b left open is decided as it would have been there', async () => {
   const { store } = releasedApp()
