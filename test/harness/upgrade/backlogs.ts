@@ -1,7 +1,8 @@
 /** A laptop edits a draft offline with a release's code, and returns after the server's upgrade. */
-import type * as Y from 'yjs'
+import * as Y from 'yjs'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { pinDecisions } from '#shared/writing/merge/lineDecisions.ts'
 import { Versioner } from '#shared/writing/merge/version.ts'
 import { Random } from '../../simulation/world/random.ts'
@@ -26,6 +27,13 @@ export function randomBacklog(code: Code, plans: readonly PlanFile[], seed: numb
   return { seed, base, laptop: updateOf(editedBy(code, base, seed, LAPTOP)) }
 }
 
+/** Today, a choice of kind also makes its line one row. A release's choice must keep its old reading. */
+function undecided(doc: Y.Doc): Y.Doc {
+  for (const block of doc.getXmlFragment(BODY).toArray())
+    if (block instanceof Y.XmlElement) block.removeAttribute('row')
+  return doc
+}
+
 /** Stores the decisions in today's form, as any merge does. */
 function migrate(doc: Y.Doc): void {
   const tree: Tree = readTree(doc)
@@ -38,7 +46,7 @@ function migrate(doc: Y.Doc): void {
  * chooses her versions. Null if today's code writes those edits otherwise, so that nothing can be compared.
  */
 export function mergeDifferences(today: Code, { seed, base, laptop }: Backlog): string[] | null {
-  const [old, twin] = [docOfUpdate(laptop, LAPTOP), editedBy(today, base, seed, LAPTOP)]
+  const [old, twin] = [docOfUpdate(laptop, LAPTOP), undecided(editedBy(today, base, seed, LAPTOP))]
   const factsIn = (doc: Y.Doc): string[] => factsOf(today, updateOf(doc))
   const wordsIn = (doc: Y.Doc): string => JSON.stringify(today.blocksOfDoc(doc).blocks)
   if (wordsIn(old) !== wordsIn(twin)) return null
