@@ -197,6 +197,32 @@ describe('[R22] the lines of a budget', () => {
   })
 
   test.each([
+    'Members agreed a spending limit of £700. It will be reviewed later.',
+    'In May we set a limit of £700. It will be reviewed in October.',
+    'Any single purchase is capped at £700. The treasurer signs for it.',
+    'Our reserves stand at £700. We do not plan to touch them.',
+    'The council has promised a grant of £700. We thank them.',
+    'The members voted us an allocation of £700. It must last all year.',
+    'Purchases capped at £700',
+    '经委员会研究，单笔支出限额700元。超过的须报批。',
+    '单笔限额700元，12月底前报销完毕。超过的须报批。',
+    '经费自1月起执行。单笔限额700元。',
+    '单笔上限700元',
+  ])('in a budget, %s is dashed and gives no row', (sentence) => {
+    const body = sentence.includes('£')
+      ? `¶Budget¶${sentence}¶Hall £300`
+      : `一、经费预算¶${sentence}¶场地300元`
+    expect(moneyOf(imported(body))).toEqual({ rows: [], costs: [300], income: [], dashed: [700] })
+  })
+
+  test.each([
+    '¶Budget¶Hall hire will cost £300. Printing £120. The ceiling is £700.',
+    '一、经费预算¶场地费300元。印刷120元。单笔限额700元。',
+  ])('the sentences of %s keep their costs', (body) =>
+    expect(moneyOf(imported(body))).toEqual({ rows: [], costs: [300, 120], income: [], dashed: [700] }),
+  )
+
+  test.each([
     ['一、经费预算（万元）¶慰问 30¶文体 25', { costs: [300000, 250000], rows: [] }],
     ['12月¶联欢 900¶活动经费控制在3万元以内', { costs: [], rows: [900] }],
   ])('%s has no figure in the wrong unit or on the wrong row', (body, money) => {

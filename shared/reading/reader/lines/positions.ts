@@ -7,6 +7,8 @@ import { isTitle } from '../front/sections.ts'
 import { goalsIn } from '../goals/goals.ts'
 import { withoutLineDate } from '../phrases/lineDates.ts'
 import { looseMonths } from '../phrases/looseMonths.ts'
+import { hasLimitOrIncome } from '../sums/sentenceSums.ts'
+import { sentencesIn } from '../text/clauses.ts'
 import { TABLE, UNFINISHED } from '../text/lines.ts'
 import {
   isAboutAllMoney,
@@ -98,6 +100,12 @@ function inListOf(
   )
 }
 
+/** Whether a budget's paragraph is sentences about its money. One with a month may set work, unless it tells of a limit or an income. */
+function explainsBudget(text: string, isShort: boolean): boolean {
+  const isProse = isShort ? sentencesIn(text).length > 1 : /[。，]|[,.](?: |$)/u.test(text)
+  return isProse && !isFieldLine(text) && (looseMonths(text).length === 0 || hasLimitOrIncome(text))
+}
+
 const hasBullet = (block: NewBlock): boolean => /^[^\p{L}\p{N}(（]+$/u.test(partsOf(block).number)
 
 export const decideRows: DecideRows = (classified, isFixed) => {
@@ -179,14 +187,7 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     hasTasks ||= text === TABLE
     // The sentences of a budget explain its figures, and set no goal.
     const isBudget = list === 'costs' || list === 'income'
-    if (
-      isBudget &&
-      kind === 'paragraph' &&
-      !isFree(block, at) &&
-      /[。，]/u.test(text) &&
-      !isFieldLine(text) &&
-      looseMonths(text).length === 0
-    )
+    if (isBudget && kind === 'paragraph' && explainsBudget(text, isFree(block, at)))
       return decided(block, 'none')
     if (!isFree(block, at) || !startsLine(block) || list === 'past' || list === 'prose') return block
     const isPlainAim = /\p{L}/u.test(text) && !hasCellLines && !text.endsWith(UNFINISHED)

@@ -14,6 +14,7 @@ import { MONEY_WORD, SPENDING_WORD } from '../values/budgetWords.ts'
 import { type FoundSum, INCOME, sumShapeOf } from './found.ts'
 import { bareSum, type LineSum, lineSums } from './lineSums.ts'
 import { offeredSums, rowSums } from './rowSums.ts'
+import { sentenceSums } from './sentenceSums.ts'
 import { sumCellsOf, type SumRow, tableSums } from './tableSums.ts'
 
 /** What the sums under a heading are: spending, income, another year's, or not known. */
@@ -197,7 +198,8 @@ function findLines(plan: Outline, blocks: readonly Block[], currency: string): S
     const isRow = block.kind === 'cell' || hasCells(block)
     const row = isRow ? undefined : lineRowOf(block)
     const isDecided = row !== undefined && row !== 'none'
-    const written = isRow ? [] : isDecided ? rowSums(block) : lineSums(block)
+    const sumsOfLine = isDecided ? rowSums : row === 'none' && place.isBudget ? sentenceSums : lineSums
+    const written = isRow ? [] : sumsOfLine(block)
     const mayBeBare = written.length === 0 && !isRow && !isDecided && place.isBudget
     const own = mayBeBare ? bareSum(block, place.unit, currency) : written
     const isProse = row === 'none' && place.topic === 'none' && !block.marks && isSentence(block, own)

@@ -31,7 +31,7 @@ export const NAMES_INCOME = withFlags(
 export const LIMIT = withFlags(
   'i',
   words`限额 上限 额度 审批 单笔 可用 总盘 结[余转] 余额 [剩还]余`,
-  pattern`\b${words`limit cap ceiling threshold approval reserves? balance bank (?:brought|carried)\sforward`}\b`,
+  pattern`\b${words`limit(?:s|ed)? cap(?:s|ped)? ceiling threshold approval reserves? balance bank (?:brought|carried)\sforward`}\b`,
 )
 /** A figure that has been replaced, or is another year's. */
 const FORMER = withFlags(
@@ -51,7 +51,7 @@ const CLAUSE_END = /[，;。()|]|,(?!\d)|\.(?:\s|\.|$)| [-–—] |——|(?<=\p
 const REACH = 30
 
 /** The words of a sum's clause, up to the sums beside it. */
-function clauseOf(text: string, own: Span, previous?: Span, next?: Span): string {
+export function clauseOf(text: string, own: Span, previous?: Span, next?: Span): string {
   const lead = text.slice(Math.max(previous?.end ?? markerLength(text), own.start - REACH), own.start)
   const rest = text.slice(own.end, Math.min(next?.start ?? Infinity, own.end + REACH))
   // Words between two sums lead to the second.
@@ -103,7 +103,7 @@ function isTaskPrice(written: string, price: WorkedPrice, previous?: Span, next?
 /** A budget line's sum is no cost of its own if it has no name, or is one of several that it does not count. */
 function shapeOfCost(
   text: string,
-  { shape, isCalledTotal, sum: { title } }: LineSum,
+  { shape, isCalledTotal, sum: { title, quote } }: LineSum,
   price: WorkedPrice,
   previous?: WorkedPrice,
 ): Shape {
@@ -113,7 +113,8 @@ function shapeOfCost(
     return previous ? 'part' : 'total'
   const isRestated = previous !== undefined && /^\s*[（(]\P{L}*$/u.test(text.slice(previous.end, price.start))
   const isForEach = shape === 'plain' && !price.isWorked && /^ \w+ each\b/iu.test(text.slice(price.end))
-  return isRestated || isForEach ? 'unclear' : shape
+  // The 上限 of 单笔上限2000元 is read as a part of its sum.
+  return isRestated || isForEach || LIMIT.test(plainForm(quote)) ? 'unclear' : shape
 }
 
 const valueOf = ({ sum: { amount } }: LineSum): number => ceilingOf(amount)
@@ -174,8 +175,8 @@ export const rowSums = memoizeWeak((block: LiveBlock): RowSum[] => {
       one.shape = 'unclear'
     if (row === 'cost' && isPrice) one.shape = shapeOfCost(block.text, one, price, prices[at - 1])
     // A goal's sum is its target, unless it is called a cost or is worked out.
-    const isSpent = price.isWorked || BUDGET_WORD.test(clause) || isCost(block.text, price)
-    if (row === 'goal' && (one.shape === 'income' || (one.shape === 'plain' && !isSpent)))
+    const isItsCost = price.isWorked || BUDGET_WORD.test(clause) || isCost(block.text, price)
+    if (row === 'goal' && (one.shape === 'income' || (one.shape === 'plain' && !isItsCost)))
       one.shape = 'unclear'
   }
   doubtOtherWork(found, block.text, isBudgetLine)
