@@ -208,12 +208,27 @@ describe('[R22] the lines of a budget', () => {
     '单笔限额700元，12月底前报销完毕。超过的须报批。',
     '经费自1月起执行。单笔限额700元。',
     '单笔上限700元',
+    'Any order over £700 goes to the full committee.',
+    'We hope to clear £700 at the fete.',
+    'There is still £700 in the roof account.',
+    'Jumble sales: £700',
+    '专户现存700元，动用另议。',
+    '个人奖品最高700元，超出不报。',
+    '旧器材变卖，估计可得700元。',
+    '为会员投保，保费合计700元，统一缴纳。',
   ])('in a budget, %s is dashed and gives no row', (sentence) => {
     const body = sentence.includes('£')
       ? `¶Budget¶${sentence}¶Hall £300`
       : `一、经费预算¶${sentence}¶场地300元`
     expect(moneyOf(imported(body))).toEqual({ rows: [], costs: [300], income: [], dashed: [700] })
   })
+
+  test.each([
+    '¶Budget¶Hoodies for the leavers: £700, ordered early.',
+    '¶Budget¶The new mower will cost £700.',
+    '一、经费预算¶1.在职职工体检补贴700元。',
+    '一、经费预算¶书屋的书已经旧了，今年拿出700元添置新书。',
+  ])('%s is a cost', (body) => expect(moneyOf(imported(body))).toEqual({ ...NONE, rows: [], costs: [700] }))
 
   test.each([
     '¶Budget¶Hall hire will cost £300. Printing £120. The ceiling is £700.',

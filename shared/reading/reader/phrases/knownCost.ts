@@ -190,5 +190,29 @@ export function isUngoverned(lead: string, sum: string, after: string): boolean 
   return !TAKES_OBJECT.test(name) && (clause === lead || name.split(' ').length <= MAX_NAME.words)
 }
 
+/** The function words of a statement. A name has none: 帮扶专户现存, "The float stays at". */
+const STATES = withFlags(
+  'i',
+  /(?<![功技才节])能|(?<![响对适])应(?![急届])|(?<!不)可|[已将须凡尚仍还是得到]|有$|[现结留]存/u,
+  pattern`\b${words`is are was were be has have had will would may must should can we there it`}\b`,
+  /\b(?:for|on|to|from|of|at|with|in|by)$/u,
+)
+const MAX_LISTED_NAME = { characters: 16, words: 8 }
+
+/**
+ * Whether a budget lists the sum under a name, as in 教工之家1.2万 and "Insurance - £420, due in June". A sentence about it
+ * may tell of anything. The parts are as for `isUngoverned`.
+ */
+export function isListedPrice(lead: string, sum: string, after: string): boolean {
+  const clauses = lead.replace(/\([^()]*\)/gu, '').split(NAME_END)
+  const name = (clauses.findLast((one) => /\p{L}/u.test(one)) ?? '').replace(LEAD_IN, '').trim()
+  if (THRESHOLD.test(sum) || STATES.test(name)) return false
+  if (!KNOWN_AFTER.test(after) && !AFTER_OWN_PRICE.test(after)) return false
+  // A union pays its 补贴, so only an English name shows that money comes in.
+  return /\p{Script=Han}/u.test(name)
+    ? name.length <= MAX_LISTED_NAME.characters
+    : name.split(' ').length <= MAX_LISTED_NAME.words && !SEEKS_MONEY.test(lead)
+}
+
 /** Whether the words say that money is sought or taken in. */
 export const seeksMoney = (text: string): boolean => SEEKS_MONEY.test(text)

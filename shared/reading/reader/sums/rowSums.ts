@@ -5,15 +5,16 @@ import { sum } from '#shared/plan/lib/sum.ts'
 import { type Amount, ceilingOf } from '#shared/plan/plan.ts'
 import { markerLength } from '../items/proseTask.ts'
 import { looseMonths } from '../phrases/looseMonths.ts'
-import { isUngoverned, seeksMoney } from '../phrases/knownCost.ts'
+import { isListedPrice, isUngoverned, seeksMoney } from '../phrases/knownCost.ts'
 import { COMES_IN, isCost, isQualified } from '../phrases/spending.ts'
-import { lineRowOf } from '../items/rowOfLine.ts'
+import { isChosenRow, lineRowOf } from '../items/rowOfLine.ts'
 import type { Span } from '../text/clauses.ts'
 import { withFlags, pattern, words } from '../text/patterns.ts'
 import type { LiveBlock } from '../text/struck.ts'
 import { BUDGET_WORD } from '../values/budgetWords.ts'
 import { currencyKey } from '../values/currencies.ts'
 import { plainForm } from '../values/numbers.ts'
+import type { Value } from '../values/working.ts'
 import { add } from './add.ts'
 import { bareFiguresIn } from './figures.ts'
 import type { Shape } from './found.ts'
@@ -100,6 +101,18 @@ function isTaskPrice(written: string, price: WorkedPrice, previous?: Span, next?
   return isCost(written, price) || isUngoverned(lead, text.slice(price.start, price.end), rest)
 }
 
+/** In a budget, a sum is a cost if it is listed under a name, or its sentence says so. */
+export function isBudgetCost(written: string, price: Value, previous?: Span, next?: Span): boolean {
+  const text = plainForm(written)
+  const lead = text.slice(previous?.end ?? markerLength(text), price.start)
+  const after = text.slice(price.end, next?.start)
+  // 车1600饭2400: the words up to the next figure are its name.
+  const rest = next && !CLAUSE_END.test(after) ? '' : after
+  // A bound whose sentence goes on is mostly a rule: 奖品最高500元，超出不报.
+  if (price.amount.comparator === '<=' && /\p{L}/u.test(rest)) return false
+  return isCost(written, price) || isListedPrice(lead, text.slice(price.start, price.end), rest)
+}
+
 /** A budget line's sum is no cost of its own if it has no name, or is one of several that it does not count. */
 function shapeOfCost(
   text: string,
@@ -174,6 +187,11 @@ export const rowSums = memoizeWeak((block: LiveBlock): RowSum[] => {
     if (row === 'task' && isPrice && !isTaskPrice(block.text, price, prices[at - 1], prices[at + 1]))
       one.shape = 'unclear'
     if (row === 'cost' && isPrice) one.shape = shapeOfCost(block.text, one, price, prices[at - 1])
+    const isBare = row === 'cost' && one.shape === 'plain' && !price.isWorked && !isChosenRow(block)
+    if (isBare && !isBudgetCost(block.text, price, prices[at - 1], prices[at + 1])) one.shape = 'unclear'
+    // 为会员投保，保费合计900元 may add up only its own work.
+    if (row === 'cost' && one.shape === 'subtotal' && at === 0 && /[，,]|(?: \S+){5}/u.test(one.sum.title))
+      one.shape = 'unclear'
     // A goal's sum is its target, unless it is called a cost or is worked out.
     const isItsCost = price.isWorked || BUDGET_WORD.test(clause) || isCost(block.text, price)
     if (row === 'goal' && (one.shape === 'income' || (one.shape === 'plain' && !isItsCost)))

@@ -1,11 +1,10 @@
 /** The sums in the sentences of a budget, which also tell of its limits and of where the money comes from. */
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import { isSpent } from '../phrases/spending.ts'
 import type { LiveBlock } from '../text/struck.ts'
 import { plainForm } from '../values/numbers.ts'
 import type { Value } from '../values/working.ts'
 import { type LineSum, sumsOf, valuesOf } from './lineSums.ts'
-import { clauseOf, LIMIT, NAMES_INCOME } from './rowSums.ts'
+import { clauseOf, isBudgetCost, LIMIT, NAMES_INCOME } from './rowSums.ts'
 
 /** For each value, whether its clause or its own words call it a limit or an income. */
 function otherMoneyIn(written: string, values: readonly Value[]): boolean[] {
@@ -18,10 +17,7 @@ function otherMoneyIn(written: string, values: readonly Value[]): boolean[] {
 
 export const hasLimitOrIncome = (text: string): boolean => otherMoneyIn(text, valuesOf(text)).includes(true)
 
-/** A name has up to five words, or twenty Chinese characters in a row. */
-const isName = (title: string): boolean => title.split(' ').length <= 5 && !/\p{Script=Han}{21}/u.test(title)
-
-/** A sum is a cost if it follows a mere name or is said to be spent, and is no limit or income. */
+/** Any sum that may be something else than a cost is in doubt. */
 export const sentenceSums = memoizeWeak((block: LiveBlock): LineSum[] => {
   const values = valuesOf(block.text)
   const isOther = otherMoneyIn(block.text, values)
@@ -29,7 +25,7 @@ export const sentenceSums = memoizeWeak((block: LiveBlock): LineSum[] => {
   for (const [at, one] of found.entries()) {
     const value = values[at]
     if (value === undefined || one.shape !== 'plain' || one.isLabelled) continue
-    if (isOther[at] || !(isName(one.sum.title) || isSpent(block.text, value))) one.shape = 'unclear'
+    if (isOther[at] || !isBudgetCost(block.text, value, values[at - 1], values[at + 1])) one.shape = 'unclear'
   }
   return found
 })
