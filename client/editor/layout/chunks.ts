@@ -4,6 +4,7 @@ import type { EditorView } from '@tiptap/pm/view'
 import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { sameList } from '#shared/text/merge/node.ts'
 import { isLong } from './longText.ts'
+import { NearContent } from './nearContent.ts'
 import { scrollAnchoring } from './scrollAnchor.ts'
 
 /** Children per new chunk. */
@@ -42,21 +43,24 @@ class Chunks {
   readonly text: HTMLElement
   private readonly root: ShadowRoot
   private readonly changes: MutationObserver
+  private readonly content: NearContent
   /** Keyed by first child. */
   private slots = new Map<Element | Text, HTMLSlotElement>()
 
   constructor(text: HTMLElement) {
     this.text = text
     this.root = text.attachShadow({ mode: 'open', slotAssignment: 'manual' })
+    this.content = new NearContent(text)
     this.changes = new MutationObserver(() => this.assign())
     this.changes.observe(text, { childList: true })
     this.assign()
     text.dataset['chunked'] = ''
   }
 
-  /** Handles added and removed children. A no-op if there are none. */
+  /** Handles added and removed children, and new widgets. A no-op if there are none. */
   update(): void {
     if (this.changes.takeRecords().length > 0) this.assign()
+    this.content.update()
   }
 
   private assign(): void {
@@ -76,11 +80,16 @@ class Chunks {
         slot.part.add('chunk')
         slot.style.setProperty('--blocks', String(children.length))
         slot.assign(...children)
+        this.content.observe(slot)
       }
       this.slots.set(start, slot)
       last = slot
     }
-    for (const [start, slot] of before) if (!this.slots.has(start)) slot.remove()
+    for (const [start, slot] of before) {
+      if (this.slots.has(start)) continue
+      slot.remove()
+      this.content.forget(slot)
+    }
   }
 }
 

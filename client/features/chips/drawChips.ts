@@ -1,11 +1,16 @@
 /** Chips are plain elements whose words CSS renders, so they are never copied, searched or read back as text. */
+import type { EditorView } from '@tiptap/pm/view'
 import type { Block } from '#shared/plan/blocks/block.ts'
+import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import { isTypedListLine, widthInLetters } from '../../editor/layout/listLine.ts'
+import { fillWhenNear } from '../../editor/layout/nearContent.ts'
 import type { BlockChips } from '../../editor/readings/chipDecorations.ts'
 import type { ChipAction, ChipLine, RowChip } from './chip.ts'
 
 /** In Latin letters: two lines beside the chips. */
 const MAX_WIDTH_BESIDE = 84
+/** In Latin letters: three such slots fit into the narrowest column. */
+const MAX_SHORT_SLOT = 8
 const SLOTS = ['lead', 'owners', 'money', 'more'] as const
 
 const actions = new WeakMap<EventTarget, ChipAction>()
@@ -30,21 +35,27 @@ function drawChip(parent: HTMLElement, { look, words, label, action, avatar }: R
   actions.set(element, action)
 }
 
-function draw(lines: readonly ChipLine[]): HTMLElement {
-  const element = document.createElement('span')
-  element.className = 'row-chips'
-  // The line menu has the same for a keyboard and a screen reader.
-  element.setAttribute('aria-hidden', 'true')
+function drawLines(element: HTMLElement, lines: readonly ChipLine[]): void {
   for (const { title, chips } of lines) {
     const line = span(element, 'chip-line')
     if (lines.length > 1) line.dataset['title'] = title
     for (const name of SLOTS) {
       const own = chips.filter(({ slot }) => slot === name)
       const parent = name === 'more' ? line : span(line, `chips-${name}`)
+      // A chip that may be cut short is a paint layer, which costs time on every key.
+      const isShort = widthInLetters(own.map(({ words }) => words).join(' ')) <= MAX_SHORT_SLOT
+      if (parent !== line && !isShort) parent.dataset['shrinks'] = ''
       for (const chip of own) drawChip(parent, chip)
     }
   }
-  return element
+}
+
+function draw(view: EditorView, lines: readonly ChipLine[]): HTMLElement {
+  const element = document.createElement('span')
+  element.className = 'row-chips'
+  // The line menu has the same for a keyboard and a screen reader.
+  element.setAttribute('aria-hidden', 'true')
+  return fillWhenNear(view, element, () => drawLines(element, lines))
 }
 
 function placeOf(block: Block, lines: readonly ChipLine[]): 'cell' | 'beside' | 'below' {
@@ -64,12 +75,12 @@ export function blockChipsOf(block: Block, lines: readonly ChipLine[]): BlockChi
     lines.every(({ chips }) => chips.some(({ look }) => look === 'kind'))
   const shown = lines.map(({ title, chips }) => ({ title: lines.length > 1 ? title : '', chips }))
   return {
-    key: JSON.stringify(shown),
+    key: shortHashOf(JSON.stringify(shown)),
     attributes: {
       'data-chips': placeOf(block, lines),
       ...(isBare && { 'data-bare': '' }),
       ...(lines.length > 1 && { style: `--chip-lines: ${lines.length}` }),
     },
-    draw: () => draw(shown),
+    draw: (view) => draw(view, shown),
   }
 }
