@@ -71,7 +71,7 @@ export function createChipSource({
       ({ block }) => block,
     )
     const offersOf = asks ? findOffers(typed, rows) : () => []
-    const ofBlock = memoizeWeak((block: Block): Drawn => {
+    const ofBlock = (block: Block): Drawn => {
       // A summary reports on rows, and has none itself.
       if (front.summary) return undefined
       const [own, sums] = [rows.get(block.id) ?? [], chipSumsOf(plan).get(block.id) ?? []]
@@ -83,18 +83,20 @@ export function createChipSource({
       }
       const offers = asks ? rowOffers(typed, block) : []
       if (own.length + sums.length + offers.length === 0) return undefined
-      const entries = own.map((row) => {
-        const openSum = asks ? openSumOf(typed, row) : undefined
-        return { row, block, lang: plan.lang, offered: offersOf(row), openSum, colours }
+      // This runs for every row in a pause, so the usual row is compared by identity.
+      const inputs: unknown[] = [language, sums.length > 0 && JSON.stringify(sums), ...offers]
+      for (const row of own) {
+        const isAsWritten = row.cost === null || row.cost === row.entry.amount
+        inputs.push(row.cells, offersOf(row).join(), isAsWritten ? row.cost : JSON.stringify(row.cost))
+      }
+      return cached(block, inputs, () => {
+        const entries = own.map((row) => {
+          const openSum = asks ? openSumOf(typed, row) : undefined
+          return { row, block, lang: plan.lang, offered: offersOf(row), openSum, colours }
+        })
+        return drawn(block, chipLinesOf(block, entries, sums, offers))
       })
-      const inputs = [
-        language,
-        JSON.stringify([sums, entries.map(({ row, offered }) => [row.cost, offered])]),
-        ...own.map(({ cells }) => cells),
-        ...offers,
-      ]
-      return cached(block, inputs, () => drawn(block, chipLinesOf(block, entries, sums, offers)))
-    })
+    }
     return {
       ofBlock: (block) => ofBlock(block)?.chips,
       linesOf: (block) => ofBlock(block)?.lines ?? [],
