@@ -66,6 +66,24 @@ test.each([1440, 1024, 800])(
   },
 )
 
+test('a month’s subtotal leaves out a line that is dated in another month', async () => {
+  const plan = await mount(TEXT.replace('2、趣味运动会', '2、5月14日举办棋赛，经费800元'))
+  await chipsOf(plan, '棋赛').toEqual([expect.stringContaining('800元')])
+  expect(await plan.chips.subtotals()).toEqual(['2,500元', ''])
+})
+
+test('a long plan has chips only near the screen, and they follow an edit and a jump', async () => {
+  const tasks = Array.from({ length: 400 }, (_, at) => `${at + 1}、走访第${at + 1}分会，经费${at + 100}元`)
+  const plan = await mount(['云岭小学工会2027年工作计划', '一、每月安排', '三月份：', ...tasks].join('\n'))
+  await chipsOf(plan, '第1分会').toEqual(['100元'])
+  await chipsOf(plan, '第400分会').toEqual([])
+  await plan.chips.set('第2分会', '101元', '900')
+  await plan.chips.chip('第2分会', '900元').waitFor()
+  await plan.press('ControlOrMeta+End')
+  await chipsOf(plan, '第399分会').toEqual(['498元'])
+  await chipsOf(plan, '第1分会').toEqual([])
+})
+
 test('no line of a list moves when its chips arrive', async () => {
   const plan = await mount(TEXT)
   const { chips, editor } = plan

@@ -4,9 +4,19 @@ import { Decoration } from '@tiptap/pm/view'
 import { tailsIn } from '#shared/plan/fields/fields.ts'
 import { isCorrected } from '#shared/plan/decisions/correction.ts'
 import { type Reading, valueSpans } from '#shared/reading/reader/entries.ts'
+import { pricesIn } from '#shared/reading/reader/sums.ts'
 import type { Span } from '#shared/reading/reader/text.ts'
 import { type FieldLabel, goalLabels, itemLabels } from './fieldLabels.ts'
 import { LABELLED_AS } from './fixRequest.ts'
+
+/** A row's price needs no currency and no label, and may be a rate that its cost is a multiple of. */
+function priceOf(text: string, reading: Reading): Span | undefined {
+  const prices = pricesIn(text)
+  return (
+    prices.find(({ amount }) => amount.value === reading.amount?.value) ??
+    prices.find(({ amount }) => amount.per !== undefined)
+  )
+}
 
 /** The label's own words in its block's text. A corrected value has none. */
 function spanOf(
@@ -17,6 +27,7 @@ function spanOf(
 ): Span | undefined {
   if (isCorrected(reading, LABELLED_AS[field])) return undefined
   const span = spans[LABELLED_AS[field]]
+  if (field === 'amount') return span ?? priceOf(text, reading)
   if (quote === undefined) return span
   // Owners may be named in several places, each with its role.
   const start = [span?.start ?? reading.start, 0]
@@ -37,7 +48,7 @@ export function readingMarksIn(
     for (const label of 'metric' in reading ? goalLabels(reading) : itemLabels(reading, headingMonths)) {
       const span = spanOf(text, reading, spans, label)
       if (span && !marks.some(({ start, end }) => start < span.end && span.start < end))
-        marks.push({ ...label, ...span })
+        marks.push({ ...label, start: span.start, end: span.end })
     }
   }
   return marks

@@ -39,12 +39,15 @@ function drawLines(element: HTMLElement, lines: readonly ChipLine[]): void {
   for (const { title, chips } of lines) {
     const line = span(element, 'chip-line')
     if (lines.length > 1) line.dataset['title'] = title
+    // A cost and an income need the room of the other columns.
+    const isCrowded = chips.filter(({ slot }) => slot === 'money').length > 1
+    if (isCrowded) line.dataset['crowded'] = ''
     for (const name of SLOTS) {
       const own = chips.filter(({ slot }) => slot === name)
       const parent = name === 'more' ? line : span(line, `chips-${name}`)
       // A chip that may be cut short is a paint layer, which costs time on every key.
       const isShort = widthInLetters(own.map(({ words }) => words).join(' ')) <= MAX_SHORT_SLOT
-      if (parent !== line && !isShort) parent.dataset['shrinks'] = ''
+      if (parent !== line && (isCrowded || !isShort)) parent.dataset['shrinks'] = ''
       for (const chip of own) drawChip(parent, chip)
     }
   }

@@ -15,7 +15,11 @@ export function monthSubtotals(
   for (const [at, { id, kind, months: own = [] }] of blocks.entries()) {
     if (kind !== 'monthlyItem') continue
     if (labels[at]?.monthHeading.trim()) months.set(id, (open = { key: own.join(), costs: [] }).costs)
-    if (open?.key === own.join()) open.costs.push(...(rows.get(id) ?? []).flatMap(({ cost }) => cost ?? []))
+    if (open?.key !== own.join()) continue
+    for (const { cost, months: due } of rows.get(id) ?? [])
+      // A line may name another month than its heading does.
+      if (cost && (own.length === 0 || due.length === 0 || due.some((month) => own.includes(month))))
+        open.costs.push(cost)
   }
   return new Map([...months].map(([id, costs]) => [id, sumsByCurrency(costs).map(sumText).join(' + ')]))
 }

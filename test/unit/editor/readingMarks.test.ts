@@ -26,6 +26,17 @@ test.each([
   expect(show(kind, text)).toEqual(marked)
 })
 
+test.each([
+  ['301室插花 2000', '2000'],
+  ['蛋糕券 每月500', '每月500'],
+])('the price of the task %s is marked', (text, price) => {
+  const { monthly } = readPlan(FRONT, [
+    { id: BlockId.parse('a'), kind: 'monthlyItem', text, months: [3], row: 'task' },
+  ])
+  const marks = readingMarksIn(text, monthly, '3').map(({ start, end }) => text.slice(start, end))
+  expect(marks.join('')).toBe(price)
+})
+
 test('a corrected value is not marked on the words that it overrides', () => {
   expect(show('goal', '由王芳负责举办讲座4场。', fixOf({ owners: ['李红'] }))).toEqual(['4场'])
 })

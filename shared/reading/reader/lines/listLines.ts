@@ -9,7 +9,7 @@ import type { NewBlock } from '../items/monthRun.ts'
 import { labelledTime } from '../items/records.ts'
 import { headerColumns, spacedColumns } from '../phrases/columnNames.ts'
 import { festivalIn } from '../phrases/festivals.ts'
-import { frequencyPhrase } from '../phrases/recurrence.ts'
+import { frequencyIn, frequencyPhrase } from '../phrases/recurrence.ts'
 import { timesIn } from '../phrases/times.ts'
 import { lineDateIn } from '../phrases/lineDates.ts'
 import { looseMonths } from '../phrases/looseMonths.ts'
@@ -105,6 +105,10 @@ function startsWithFrequency(line: string): boolean {
     found?.start === 0 && /^(?:[：:]| ?[-–—] | (?=\p{Script=Han}))\s*\p{L}{2}/u.test(line.slice(found.end))
   )
 }
+
+/** Such a line is no one month's, unless its work is weekly or daily. */
+export const outlastsMonth = (line: string): boolean =>
+  startsWithFrequency(line) && !['day', 'week', '2weeks'].includes(frequencyIn(line)?.every ?? '')
 
 /** The 9.10 of 9.10 教师节贺卡. In English it would be an outline's number. */
 export const numericDateOf = (line: string): ReturnType<typeof dateLabel> =>

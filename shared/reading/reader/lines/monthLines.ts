@@ -2,7 +2,7 @@
 import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import type { NewBlock } from '../items/monthRun.ts'
 import { monthPhrases } from '../phrases/dates.ts'
-import { hasDateAndWork, isPricedLine, labelOf, lineMarkerOf } from './listLines.ts'
+import { hasDateAndWork, isPricedLine, labelOf, lineMarkerOf, outlastsMonth } from './listLines.ts'
 
 export const startsLine = ({ lead }: NewBlock): boolean => lead?.includes('\n') !== false
 const BLANK_LINE = /\n[^\S\n]*\n/u
@@ -28,6 +28,8 @@ export function joinSentences(blocks: readonly NewBlock[]): NewBlock[] {
   )
 }
 
+const QUARTER = 3
+
 const isPlain = (block?: NewBlock): boolean =>
   block !== undefined && !block.monthHeading && !block.number && startsLine(block)
 const runsIntoTask = (block?: NewBlock): boolean =>
@@ -36,8 +38,8 @@ const indentOf = ({ lead }: NewBlock): number => /[^\n]*$/u.exec(lead ?? '')?.[0
 
 /**
  * The classifier keeps a month open until something ends it. A line without a number or a bullet is not that month's
- * if the month ran into its own task (12月贴账目), if it is indented below a listed task, or if it follows the last
- * month after a blank line.
+ * if the month ran into its own task (12月贴账目), if it is indented below a listed task, if it is done every month,
+ * or if it follows the last month after a blank line.
  */
 export function releaseFollowers(blocks: readonly NewBlock[]): NewBlock[] {
   const lastMonth = blocks.findLastIndex(({ monthHeading }) => monthHeading)
@@ -68,7 +70,8 @@ export function releaseFollowers(blocks: readonly NewBlock[]): NewBlock[] {
     // A month's paragraph goes on in the next one.
     const isNextSentence =
       text.endsWith('。') && above?.text.endsWith('。') && !hasBlankAbove(block) && !isPricedLine(text)
-    return isPlain(block) && ((isEnded && !isNextSentence) || isDetail)
+    const isAllYear = months !== undefined && months.length < QUARTER && outlastsMonth(text)
+    return isPlain(block) && ((isEnded && !isNextSentence) || isDetail || isAllYear)
       ? { kind: 'paragraph', lead, text }
       : block
   })
