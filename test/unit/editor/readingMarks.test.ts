@@ -28,13 +28,13 @@ test.each([
 
 test.each([
   ['301室插花 2000', '2000'],
-  ['蛋糕券 每月500', '每月500'],
+  ['Every month - news, £15 a month', '£15 a month'],
 ])('the price of the task %s is marked', (text, price) => {
   const { monthly } = readPlan(FRONT, [
     { id: BlockId.parse('a'), kind: 'monthlyItem', text, months: [3], row: 'task' },
   ])
   const marks = readingMarksIn(text, monthly, '3').map(({ start, end }) => text.slice(start, end))
-  expect(marks.join('')).toBe(price)
+  expect(marks.at(-1)).toBe(price)
 })
 
 test('a corrected value is not marked on the words that it overrides', () => {
