@@ -17,13 +17,13 @@ import { pluginExtension } from '../pluginExtension.ts'
 /** So many lines that lost their words are remembered for a paste. Each keeps its reading of the plan. */
 const MAX_REMOVED = 20
 
-/** One key or an input method's letters, which move no words. */
-function isTyping(transaction: Transaction): boolean {
+/** One key or an input method's letters, which move no words. Nor do added words, unless some were cut before. */
+function isTyping(transaction: Transaction, hasCut: boolean): boolean {
   const step = typedBlock(transaction)?.step
-  return (
-    step !== undefined &&
-    (transaction.getMeta('composition') !== undefined || Math.max(step.to - step.from, step.slice.size) <= 1)
-  )
+  if (step === undefined) return false
+  const isAdded = step.from === step.to && !hasCut
+  const isKey = Math.max(step.to - step.from, step.slice.size) <= 1
+  return isAdded || isKey || transaction.getMeta('composition') !== undefined
 }
 
 export const carrierKey = new PluginKey('carryAnswers')
@@ -32,7 +32,7 @@ export const CarryAnswers = pluginExtension('carryAnswers', (editor) => {
   let removed: Source[] = []
   const states = new WeakMap<Transaction, [before: EditorState, after: EditorState]>()
   const onStart = ({ transaction, nextState }: EditorEvents['beforeTransaction']): void => {
-    if (transaction.docChanged && !isChangeOrigin(transaction) && !isTyping(transaction))
+    if (transaction.docChanged && !isChangeOrigin(transaction) && !isTyping(transaction, removed.length > 0))
       states.set(transaction, [editor.state, nextState])
   }
   const onEdit = ({ transaction, appendedTransactions }: EditorEvents['transaction']): void => {

@@ -3,8 +3,8 @@ import { Plugin, Selection, TextSelection } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
 import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
 import { sameList } from '#shared/text/merge/node.ts'
-import { isLong } from './longText.ts'
-import { NearContent } from './nearContent.ts'
+import { isChunked, isLong } from './longText.ts'
+import { NearChunks, nearRangeOf } from './nearBlocks.ts'
 import { scrollAnchoring } from './scrollAnchor.ts'
 
 /** Children per new chunk. */
@@ -43,24 +43,23 @@ class Chunks {
   readonly text: HTMLElement
   private readonly root: ShadowRoot
   private readonly changes: MutationObserver
-  private readonly content: NearContent
+  private readonly near: NearChunks
   /** Keyed by first child. */
   private slots = new Map<Element | Text, HTMLSlotElement>()
 
-  constructor(text: HTMLElement) {
+  constructor(text: HTMLElement, near: NearChunks) {
     this.text = text
     this.root = text.attachShadow({ mode: 'open', slotAssignment: 'manual' })
-    this.content = new NearContent(text)
+    this.near = near
     this.changes = new MutationObserver(() => this.assign())
     this.changes.observe(text, { childList: true })
     this.assign()
     text.dataset['chunked'] = ''
   }
 
-  /** Handles added and removed children, and new widgets. A no-op if there are none. */
+  /** Handles added and removed children. A no-op if there are none. */
   update(): void {
     if (this.changes.takeRecords().length > 0) this.assign()
-    this.content.update()
   }
 
   private assign(): void {
@@ -80,7 +79,7 @@ class Chunks {
         slot.part.add('chunk')
         slot.style.setProperty('--blocks', String(children.length))
         slot.assign(...children)
-        this.content.observe(slot)
+        this.near.observe(slot)
       }
       this.slots.set(start, slot)
       last = slot
@@ -88,8 +87,9 @@ class Chunks {
     for (const [start, slot] of before) {
       if (this.slots.has(start)) continue
       slot.remove()
-      this.content.forget(slot)
+      this.near.forget(slot)
     }
+    this.near.update()
   }
 }
 
@@ -106,10 +106,6 @@ function goToEnd({ state, dispatch, dom }: EditorView, end: 'start' | 'end', ext
   repeatScroll(() => last?.scrollIntoView({ block: end }))
   return true
 }
-
-/** Only tested in Chromium-based browsers. Others skip single blocks. */
-const mayChunk = (): boolean =>
-  navigator.userAgent.includes('Chrome/') && 'assign' in HTMLSlotElement.prototype
 
 /**
  * Groups a long text into chunks, so that the browser skips off-screen layout per chunk (sheet.css). Skipping per
@@ -136,7 +132,8 @@ export const ChunkedLayout = Extension.create({
         view: (view) => {
           const update = (): void => {
             if (chunks?.text === view.dom) chunks.update()
-            else if (isLong(view.state.doc.childCount) && mayChunk()) chunks = new Chunks(view.dom)
+            else if (isChunked(view.state.doc.childCount))
+              chunks = new Chunks(view.dom, new NearChunks(view, nearRangeOf(this.editor)))
           }
           update()
           return { update }

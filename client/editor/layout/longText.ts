@@ -2,3 +2,7 @@
 const LONG = 300
 
 export const isLong = (blocks: number): boolean => blocks >= LONG
+
+/** Chunks are only tested in Chromium-based browsers. Others skip single blocks. */
+export const isChunked = (blocks: number): boolean =>
+  isLong(blocks) && navigator.userAgent.includes('Chrome/') && 'assign' in HTMLSlotElement.prototype

@@ -9,6 +9,7 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import { type BlockLabel, numberAttributes } from '#shared/plan/numbering/numbering.ts'
 import { issuerLines } from '#shared/reading/render/issuerLines.ts'
 import { isTypedListLine } from '../layout/listLine.ts'
+import type { NodeRange } from '../layout/nearBlocks.ts'
 import { countBlocks } from './blocks.ts'
 import { monthHeadingWidget } from './monthHeading.ts'
 import { pageDecorator } from './pageDecorations.ts'
@@ -110,12 +111,14 @@ export type DecorateBlock = (
 
 /**
  * Numbers, month headings, readings and the signature's alignment are decorations, not stored text. `monthless` has,
- * for each block, the heading that the paper prints above items without a month, such as 全年.
+ * for each block, the heading that the paper prints above items without a month, such as 全年. Only the `near` nodes
+ * show their readings.
  */
 export function decorateBlocks(
   doc: Node,
   blocks: readonly Block[],
   labels: readonly BlockLabel[],
+  near: NodeRange,
   decorateReadings: DecorateBlock | undefined,
   monthless: readonly string[] = [],
   signatureOf = issuerLines,
@@ -126,10 +129,10 @@ export function decorateBlocks(
   const inside = new Map<Node, DecorationSource>()
   const decoratePage = pageDecorator(blocks, labels, signature)
   let index = 0
-  doc.forEach((node, position) => {
+  doc.forEach((node, position, child) => {
     const ofPage = decoratePage(node, position, index)
     const [block, label, printed] = [blocks[index], labels[index], monthless[index]]
-    const own = block && decorateReadings?.(node, block)
+    const own = block && child >= near.from && child <= near.to ? decorateReadings?.(node, block) : undefined
     if (own?.inside) inside.set(node, own.inside)
     // Lists and tables span several blocks and have no numbers or month headings.
     if (!node.isTextblock) {

@@ -1,5 +1,5 @@
 /** The place of the chips in the text. `features/chips` says what they are, and loads later. */
-import { Decoration, type EditorView } from '@tiptap/pm/view'
+import { Decoration } from '@tiptap/pm/view'
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 
@@ -8,7 +8,7 @@ export type BlockChips = {
   key: string
   /** For the paragraph, which makes room for them. */
   attributes: Record<string, string>
-  draw: (view: EditorView) => HTMLElement
+  draw: () => HTMLElement
 }
 
 export type PlanChips = {

@@ -1,4 +1,4 @@
-import { Extension } from '@tiptap/core'
+import { type Editor, Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { type EditorState, Plugin, PluginKey, type PluginView, type Transaction } from '@tiptap/pm/state'
 import { ReplaceStep } from '@tiptap/pm/transform'
@@ -10,6 +10,7 @@ import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
 import { FRONT } from '#shared/text/schema.ts'
 import { isLong } from '../layout/longText.ts'
+import { nearBlocks, nearRangeOf, type NodeRange } from '../layout/nearBlocks.ts'
 import { bindingOf } from '../yjs/binding.ts'
 import { type BlockDecorations, type DecorateBlock, decorateBlocks } from './blockDecorations.ts'
 import { blocksOfEditor } from './blocks.ts'
@@ -42,9 +43,10 @@ type State = {
   /** The text that the decorations show. */
   shown: LabelledText
   decorations: BlockDecorations
-  /** The reader and the chips that the decorations were made with. */
+  /** The reader, the chips and the range that the decorations were made with. */
   reader: PlanReader | undefined
   chips: PlanReader['chips']
+  near: NodeRange
   /** While typing has outdated `shown`: converts the current text, once. */
   pending: (() => LabelledText) | null
 }
@@ -79,18 +81,20 @@ export function typedPlanOf(state: EditorState): TypedPlanState | undefined {
 /** The blocks that the decorations were made from. They are the current ones, but their text may be older. */
 export const shownPlanOf = (state: EditorState): LabelledText | undefined => key.getState(state)?.shown
 
-const show = (doc: Node, text: LabelledText, reader: PlanReader | undefined): State => ({
+const show = (doc: Node, text: LabelledText, reader: PlanReader | undefined, near: NodeRange): State => ({
   shown: text,
   decorations: decorateBlocks(
     doc,
     text.blocks,
     text.labels,
+    near,
     reader?.decorator(text),
     reader?.monthlessHeadings(text),
     reader?.signatureLines,
   ),
   reader,
   chips: reader?.chips,
+  near,
   pending: null,
 })
 
@@ -114,8 +118,8 @@ export function showChips(view: EditorView, chips: NonNullable<PlanReader['chips
   schedulers.get(view)?.()
 }
 
-/** Reads again when typing pauses, the front matter changes or the reader arrives. */
-function refresher(view: EditorView): PluginView {
+/** Reads again when typing pauses, the front matter changes, the reader arrives or the screen moves on. */
+function refresher(editor: Editor, view: EditorView): PluginView {
   const front = bindingOf(view.state)?.doc.getMap(FRONT)
   const pacer = new Pacer()
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -127,20 +131,22 @@ function refresher(view: EditorView): PluginView {
     const { doc } = view.state
     const own = key.getState(view.state)
     if (own?.pending) pacer.ran()
-    const next = own && show(doc, own.pending?.() ?? own.shown, readerOf(view.state))
-    if (next && !next.decorations.looksLike(own.decorations, doc)) refresh(next)
+    const next = own && show(doc, own.pending?.() ?? own.shown, readerOf(view.state), nearBlocks(editor, doc))
+    if (next && (next.near !== own.near || !next.decorations.looksLike(own.decorations, doc))) refresh(next)
   }
   const schedule = (): void => {
     clearTimeout(timer)
     const own = key.getState(view.state)
     const reader = readerOf(view.state)
-    if (!own?.pending && own?.reader === reader && own?.chips === reader?.chips) return
-    const pause = own?.pending || view.composing ? pacer.delay() : 0
+    const hasMoved = own?.near !== nearBlocks(editor, view.state.doc)
+    if (!hasMoved && !own?.pending && own?.reader === reader && own?.chips === reader?.chips) return
+    const pause = (own?.pending && !hasMoved) || view.composing ? pacer.delay() : 0
     timer = setTimeout(() => (view.composing ? schedule() : onPause()), pause)
   }
   // Deferred: the binding must first render any body changes of the same Yjs transaction.
   const onFront = (): void => queueMicrotask(() => refresh('front'))
   front?.observe(onFront)
+  const unsubscribe = nearRangeOf(editor).subscribe(schedule)
   schedulers.set(view, schedule)
   schedule()
   return {
@@ -150,6 +156,7 @@ function refresher(view: EditorView): PluginView {
     destroy: () => {
       clearTimeout(timer)
       front?.unobserve(onFront)
+      unsubscribe()
     },
   }
 }
@@ -158,6 +165,7 @@ function refresher(view: EditorView): PluginView {
 export const TypedPlanExtension = Extension.create<{ front: () => Front; isWordsOnly: boolean }>({
   name: 'typedPlan',
   addProseMirrorPlugins() {
+    const { editor } = this
     const labelsOf = memoizedBlockLabels()
     const read = (doc: Node, previous?: Front): LabelledText => {
       const blocks = blocksOfEditor(doc)
@@ -173,7 +181,7 @@ export const TypedPlanExtension = Extension.create<{ front: () => Front; isWords
       if (typeof reason === 'object') return reason
       if (!docChanged && reason !== 'front') return state
       const typed = typedBlock(transaction)
-      if (typed === null) return show(doc, read(doc, shown.front), readerOf(editorState))
+      if (typed === null) return show(doc, read(doc, shown.front), readerOf(editorState), nearBlocks(editor, doc))
       let current: LabelledText | undefined
       return {
         ...state,
@@ -184,8 +192,12 @@ export const TypedPlanExtension = Extension.create<{ front: () => Front; isWords
     return [
       new Plugin<State>({
         key,
-        state: { init: (_config, state) => show(state.doc, read(state.doc), readerOf(state)), apply },
-        view: refresher,
+        state: {
+          init: (_config, state) =>
+            show(state.doc, read(state.doc), readerOf(state), nearBlocks(editor, state.doc)),
+          apply,
+        },
+        view: (view) => refresher(editor, view),
         props: {
           decorations: (state) => key.getState(state)?.decorations,
           // A :has selector would sometimes restyle the whole text.

@@ -1,9 +1,7 @@
 /** Chips are plain elements whose words CSS renders, so they are never copied, searched or read back as text. */
-import type { EditorView } from '@tiptap/pm/view'
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import { isTypedListLine, widthInLetters } from '../../editor/layout/listLine.ts'
-import { fillWhenNear } from '../../editor/layout/nearContent.ts'
 import type { BlockChips } from '../../editor/readings/chipDecorations.ts'
 import type { ChipAction, ChipLine, RowChip } from './chip.ts'
 
@@ -53,12 +51,13 @@ function drawLines(element: HTMLElement, lines: readonly ChipLine[]): void {
   }
 }
 
-function draw(view: EditorView, lines: readonly ChipLine[]): HTMLElement {
+function draw(lines: readonly ChipLine[]): HTMLElement {
   const element = document.createElement('span')
   element.className = 'row-chips'
   // The line menu has the same for a keyboard and a screen reader.
   element.setAttribute('aria-hidden', 'true')
-  return fillWhenNear(view, element, () => drawLines(element, lines))
+  drawLines(element, lines)
+  return element
 }
 
 function placeOf(block: Block, lines: readonly ChipLine[]): 'cell' | 'beside' | 'below' {
@@ -84,6 +83,6 @@ export function blockChipsOf(block: Block, lines: readonly ChipLine[]): BlockChi
       ...(isBare && { 'data-bare': '' }),
       ...(lines.length > 1 && { style: `--chip-lines: ${lines.length}` }),
     },
-    draw: (view) => draw(view, shown),
+    draw: () => draw(shown),
   }
 }

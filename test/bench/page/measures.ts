@@ -17,6 +17,8 @@ const EDITABLE = '.tiptap[contenteditable="true"]'
 const SLOW_LINE = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 }
 /** Long enough for prefetching and deferred renders to end. */
 export const SETTLE_MS = 3_000
+/** A settled page only polls and blinks its cursor. */
+const MAX_IDLE_CPU_MS = 100
 const VISIT_TIMEOUT_MS = 60_000
 const WARM_UP_STROKES = sized(10, 1)
 /** The measurement runs on for this long, so that work deferred until the pause counts too. */
@@ -134,6 +136,14 @@ export async function cpuMsOf(cdp: CDPSession, work: () => Promise<void>): Promi
   return ((await metric(cdp, 'TaskDuration')) - before) * 1000
 }
 
+/** Waits until the page has nothing more to do. A long plan prefetches later, and that work is done only once. */
+async function settle(page: Page): Promise<void> {
+  const cdp = await page.context().newCDPSession(page)
+  let cpuMs = Infinity
+  while (cpuMs > sized(MAX_IDLE_CPU_MS, Infinity)) cpuMs = await cpuMsOf(cdp, () => pause(SETTLE_MS))
+  await cdp.detach()
+}
+
 /** Opens a page, and puts the cursor in a paragraph near the top. */
 export async function openForTyping(context: BrowserContext, url: string, rhythm: Rhythm): Promise<Page> {
   const page = await context.newPage()
@@ -143,7 +153,7 @@ export async function openForTyping(context: BrowserContext, url: string, rhythm
     .locator(`${EDITABLE} > p`)
     .nth(2)
     .click({ position: { x: 60, y: 10 } })
-  await pause(SETTLE_MS)
+  await settle(page)
   await type(page, {
     ...rhythm,
     strokes: WARM_UP_STROKES,
