@@ -199,6 +199,14 @@ test('[R13] two clicks change a row’s kind, also among several, or make a row 
   await expect.poll(() => chips.offer.count()).toBe(0)
 })
 
+test('[R13] on a phone, a tap on a plain line and a tap on a kind make it a row', async () => {
+  const plan = await mount(TEXT, PHONE)
+  await chipsOf(plan, '走访').not.toEqual([])
+  await plan.editor.block('感谢').tap()
+  await plan.button('＋ 工作').tap()
+  await rowsOf(plan).toContain(' 感谢各位老师的支持')
+})
+
 test('in 建议模式, a chip’s new value becomes a suggestion', async () => {
   const plan = await mount(TEXT)
   await plan.suggesting.start()

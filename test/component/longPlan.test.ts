@@ -140,6 +140,22 @@ test('[T3][T14] a new plugin keeps the document, the outline centres a distant s
   expect(await lazyChunks()).toBe(0)
 })
 
+test('[T14] far lines are decorated for printing, and only for that', async () => {
+  const tasks = Array.from({ length: 400 }, (_, at) => `${at + 1}、走访第${at + 1}分会`)
+  const plan = await mount(['云岭小学工会2027年工作计划', '一、每月安排', '三月份：', ...tasks].join('\n'))
+  const { page, editor } = plan
+  const chipped = editor.find('[data-chips]')
+  await expect.poll(() => chipped.count()).toSatisfy((count) => count > 50 && count < 300)
+  const printed = await editor.root.evaluateHandle((root) => {
+    const seen = { count: 0 }
+    addEventListener('beforeprint', () => (seen.count = root.querySelectorAll('[data-chips]').length))
+    return seen
+  })
+  await page.pdf()
+  expect(await printed.jsonValue()).toEqual({ count: tasks.length })
+  await expect.poll(() => chipped.count()).toBeLessThan(300)
+})
+
 test('[soak][T14] the scroll position is kept when a colleague’s edit switches the plan to chunks', async () => {
   const plan = await mount(tallLines(1_499), { role: 'member' })
   const { editor } = plan

@@ -31,9 +31,7 @@ test('[R14] on a phone, each sum becomes the budget, is corrected or is left out
   await chips.answer('上级补助', '不计入')
   await expect.poll(() => plan.totals.figures()).toContain('还剩 45,800元')
 
-  await plan.editor.selectAfter('上级补助')
-  await chips.offer.click()
-  await answers.item('5000元').click()
+  await chips.line('上级补助').locator('.chip-struck').click()
   await answers.choose('支出 5,000元')
   await expect.poll(() => plan.totals.figures()).toContain('已安排 9,200元')
 })

@@ -8,7 +8,7 @@ import { type Name, Region } from './region.ts'
 export class Chips extends Region {
   readonly input = this.root.locator('> input')
   /** Stands at the cursor's line, if that is no row. */
-  readonly offer = this.page.locator('.line-offer button')
+  readonly offer = this.page.locator('.line-offer button[aria-haspopup]')
   private readonly editor = new Editor(this.page)
 
   constructor(page: Page) {

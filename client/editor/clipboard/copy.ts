@@ -9,6 +9,7 @@ import { dataUrl } from '#shared/plan/files/dataUrl.ts'
 import { runsText } from '#shared/reading/render/walk.ts'
 import { shownFile } from '../../ui/files/watchFileUrl.ts'
 import { renderSelection } from './renderSelection.ts'
+import { labelOfNode } from '../readings/typedPlan.ts'
 import { pluginExtension } from '../pluginExtension.ts'
 
 /** Holds the editor's own HTML, without numbers, which a paste into Gongni uses instead of the visible HTML. */
@@ -77,10 +78,9 @@ function sourceHtml(html: string): string {
   return wrapper?.getAttribute(CHECKSUM) === checksum(body) ? (wrapper.getAttribute(SOURCE) ?? html) : html
 }
 
-function isInNumberedBlock(view: EditorView): boolean {
-  const { $from } = view.state.selection
-  const element = $from.depth === 1 ? view.nodeDOM($from.before()) : null
-  return element instanceof Element && element.hasAttribute('data-number')
+function isInNumberedBlock({ state }: EditorView): boolean {
+  const { $from } = state.selection
+  return $from.depth === 1 && Boolean(labelOfNode(state, $from.parent)?.number.trim())
 }
 
 /** Copies what the page shows, numbers and month headings included, and pastes it back without doubling them. */

@@ -1,5 +1,5 @@
 /**
- * The blocks of a chunked text that are near the screen. Only these show their readings and chips: as she types, React
+ * The blocks of a chunked text that are near the screen. Only these are decorated: as she types, ProseMirror, React
  * and the browser walk all of the text's nodes, also those that have no layout.
  */
 import type { Editor } from '@tiptap/core'
@@ -17,13 +17,26 @@ const NEAR = '100% 0px'
 const SPARE = 64
 const WHOLE: NodeRange = { from: 0, to: Infinity }
 
-export const nearRangeOf = memoizeWeak(
-  (_editor: Editor): WritableObservable<NodeRange> => createObservable({ from: 0, to: 2 * SPARE }),
+export const nearRangeOf = memoizeWeak((_editor: Editor): WritableObservable<NodeRange> =>
+  createObservable({ from: 0, to: 2 * SPARE }),
 )
 
 /** The same object until the screen has moved out of it. */
 export const nearBlocks = (editor: Editor, doc: Node): NodeRange =>
   isChunked(doc.childCount) ? nearRangeOf(editor).get() : WHOLE
+
+/** Paper shows every block. It is laid out as soon as the event ends, so `redraw` must not wait. */
+export function showAllInPrint(editor: Editor, redraw: () => void, signal: AbortSignal): void {
+  const range = nearRangeOf(editor)
+  const onPrint = (): void => {
+    const before = range.get()
+    if (before === WHOLE) return
+    addEventListener('afterprint', () => range.set(before), { signal, once: true })
+    range.set(WHOLE)
+    redraw()
+  }
+  addEventListener('beforeprint', onPrint, { signal })
+}
 
 /** Moves a range along with the chunks that are near the screen. */
 export class NearChunks {

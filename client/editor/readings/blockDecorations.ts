@@ -112,7 +112,7 @@ export type DecorateBlock = (
 /**
  * Numbers, month headings, readings and the signature's alignment are decorations, not stored text. `monthless` has,
  * for each block, the heading that the paper prints above items without a month, such as 全年. Only the `near` nodes
- * show their readings.
+ * show their numbers and readings.
  */
 export function decorateBlocks(
   doc: Node,
@@ -132,7 +132,8 @@ export function decorateBlocks(
   doc.forEach((node, position, child) => {
     const ofPage = decoratePage(node, position, index)
     const [block, label, printed] = [blocks[index], labels[index], monthless[index]]
-    const own = block && child >= near.from && child <= near.to ? decorateReadings?.(node, block) : undefined
+    const isNear = child >= near.from && child <= near.to
+    const own = block && isNear ? decorateReadings?.(node, block) : undefined
     if (own?.inside) inside.set(node, own.inside)
     // Lists and tables span several blocks and have no numbers or month headings.
     if (!node.isTextblock) {
@@ -147,6 +148,7 @@ export function decorateBlocks(
     around.push(...ofPage.filter(({ from, to }) => from === to))
     if (heading !== '') around.push(monthHeadingWidget(position, block.id, heading))
     around.push(...ofPage.filter(({ from, to }) => from < to))
+    if (!isNear) return
     const attributes = {
       ...(label.number.trim() !== '' && numberAttributes(label.number)),
       ...(isTypedListLine(block) && { 'data-list-line': '' }),

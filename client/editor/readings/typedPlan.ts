@@ -10,7 +10,7 @@ import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
 import type { PlanReading } from '#shared/reading/reader/read.ts'
 import { FRONT } from '#shared/text/schema.ts'
 import { isLong } from '../layout/longText.ts'
-import { nearBlocks, nearRangeOf, type NodeRange } from '../layout/nearBlocks.ts'
+import { nearBlocks, nearRangeOf, type NodeRange, showAllInPrint } from '../layout/nearBlocks.ts'
 import { bindingOf } from '../yjs/binding.ts'
 import { type BlockDecorations, type DecorateBlock, decorateBlocks } from './blockDecorations.ts'
 import { blocksOfEditor } from './blocks.ts'
@@ -63,12 +63,15 @@ export function labelledTextOf(state: EditorState): LabelledText | undefined {
   return own?.pending?.() ?? own?.shown
 }
 
+/** Typing changes no label, so this needs no new reading. */
+export function labelOfNode(state: EditorState, node: Node): BlockLabel | undefined {
+  const { blocks = [], labels = [] } = shownPlanOf(state) ?? {}
+  return labels[blocks.findIndex(({ id }) => id === node.attrs['id'])]
+}
+
 /** The month heading and the number or dash that the page shows for a top-level line. */
 export function shownLabelOf(state: EditorState, node: Node): { marker: string; monthHeading: string } {
-  // Typing changes no label, so this needs no new reading.
-  const { blocks = [], labels = [] } = shownPlanOf(state) ?? {}
-  const at = blocks.findIndex(({ id }) => id === node.attrs['id'])
-  const { number = '', monthHeading = '' } = labels[at] ?? {}
+  const { number = '', monthHeading = '' } = labelOfNode(state, node) ?? {}
   return { marker: 'level' in node.attrs ? '' : number || listMarker(node.textContent), monthHeading }
 }
 
@@ -147,6 +150,8 @@ function refresher(editor: Editor, view: EditorView): PluginView {
   const onFront = (): void => queueMicrotask(() => refresh('front'))
   front?.observe(onFront)
   const unsubscribe = nearRangeOf(editor).subscribe(schedule)
+  const stop = new AbortController()
+  showAllInPrint(editor, onPause, stop.signal)
   schedulers.set(view, schedule)
   schedule()
   return {
@@ -157,6 +162,7 @@ function refresher(editor: Editor, view: EditorView): PluginView {
       clearTimeout(timer)
       front?.unobserve(onFront)
       unsubscribe()
+      stop.abort()
     },
   }
 }
@@ -181,7 +187,8 @@ export const TypedPlanExtension = Extension.create<{ front: () => Front; isWords
       if (typeof reason === 'object') return reason
       if (!docChanged && reason !== 'front') return state
       const typed = typedBlock(transaction)
-      if (typed === null) return show(doc, read(doc, shown.front), readerOf(editorState), nearBlocks(editor, doc))
+      if (typed === null)
+        return show(doc, read(doc, shown.front), readerOf(editorState), nearBlocks(editor, doc))
       let current: LabelledText | undefined
       return {
         ...state,

@@ -4,13 +4,13 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { blockAtCursor, depthOfBlock } from '../../editor/commands/passages.ts'
 import { usePlanSelector } from '../../editor/readings/planStore.ts'
-import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { typedPlanOf, type TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ariaKeys, keysLabel } from '../../lib/shortcuts.ts'
 import { rowOffers } from '#shared/reading/table/rowOffers.ts'
-import { blocksOfLine } from '../answers/giveAnswer.ts'
-import { lineSubject } from '../answers/lines.ts'
+import { blocksOfLine, giveAnswer } from '../answers/giveAnswer.ts'
+import { type LineAnswer, lineOperations, lineSubject } from '../answers/lines.ts'
 import { answerWords } from '../answers/messages.ts'
 import { useBeside } from '../fieldEditor/useBeside.ts'
 import { rowsByBlock } from '../table/rows.ts'
@@ -26,18 +26,34 @@ function elementOfLine({ view, state }: Editor): Node | null {
 const chosenBlock = ({ state }: Editor): BlockId | null =>
   state.selection.$from.parent.attrs['level'] === 0 ? null : blockAtCursor(state)
 
+/** In a table, a sum that is left out has no chip that leads to the line menu. */
+function hasSumChips(typed: TypedPlanState, block: BlockId): boolean {
+  const isCell = blocksOfLine(typed, block)[0]?.cell !== undefined
+  return (chipSumsOf(typed).get(block) ?? []).some(({ state }) => !isCell || state !== 'leftOut')
+}
+
 /** A line with a sum or an offer has chips, and they lead to the same menu. */
 const hasNoChips = (typed: TypedPlanState, block: BlockId): boolean =>
   !typed.front.summary &&
   !typed.isWordsOnly &&
   rowsByBlock(typed)(block).length === 0 &&
-  !chipSumsOf(typed.plan).has(block) &&
+  !hasSumChips(typed, block) &&
   !blocksOfLine(typed, block).some((one) => rowOffers(typed, one).length > 0) &&
   lineSubject(typed, block).lines.length > 0
 
-function OfferButton({ editor }: { editor: Editor }): ReactNode {
+/** A phone has room for these below the line, which saves the tap that opens the menu. */
+const KINDS = ['goal', 'monthlyItem'] as const
+
+/** If the answer is refused, the menu opens, and says why when she tries it there. */
+function makeRow(editor: Editor, block: BlockId, kind: LineAnswer): void {
+  const typed = typedPlanOf(editor.state)
+  const operations = typed ? lineOperations(typed, lineSubject(typed, block), kind) : []
+  if (!typed || giveAnswer(editor, typed, [block], operations) !== null) editor.emit('lineMenu', null)
+}
+
+function OfferButton({ editor, block }: { editor: Editor; block: BlockId }): ReactNode {
   const { readAs, lines } = useMessages(answerWords)
-  const { becomeRow } = useMessages(chipWords)
+  const { becomeRow, become } = useMessages(chipWords)
   const { noted } = useMessages(commonWords)
   const ref = useBeside(editor, elementOfLine)
   const { $from } = editor.state.selection
@@ -46,6 +62,17 @@ function OfferButton({ editor }: { editor: Editor }): ReactNode {
   const label = noted(becomeRow, readAs(lines.plain))
   return (
     <div ref={ref} className="line-offer" data-in={isHeading ? 'heading' : isCell ? 'cell' : 'line'}>
+      {KINDS.map((kind) => (
+        <button
+          key={kind}
+          type="button"
+          className="row-chip offer-kind"
+          data-words={become(lines[kind])}
+          aria-label={become(lines[kind])}
+          onMouseDown={(event) => event.preventDefault()}
+          onClick={() => makeRow(editor, block, kind)}
+        />
+      ))}
       <button
         type="button"
         className="row-chip"
@@ -72,5 +99,5 @@ export function LineOffer({ editor }: { editor: Editor }): ReactNode {
   )
   const block = useSyncExternalStore(subscribe, () => chosenBlock(editor))
   const isOffered = usePlanSelector(editor, (typed) => block !== null && hasNoChips(typed, block))
-  return isOffered && <OfferButton key={block} editor={editor} />
+  return isOffered && block !== null && <OfferButton key={block} {...{ editor, block }} />
 }

@@ -15,7 +15,7 @@ export type ChipAction =
 
 export type RowChip = {
   /** `asks` is dashed, and waits for an answer. `empty` shows only in the line with the cursor or the mouse. */
-  look: 'plain' | 'target' | 'money' | 'income' | 'quiet' | 'kind' | 'asks' | 'empty' | 'more'
+  look: 'plain' | 'target' | 'money' | 'income' | 'quiet' | 'struck' | 'kind' | 'asks' | 'empty' | 'more'
   /** Its column. */
   slot: 'lead' | 'owners' | 'money' | 'more'
   words: string

@@ -34,13 +34,13 @@ type Drawn = { lines: readonly ChipLine[]; chips: BlockChips } | undefined
 function openSumOf(typed: TypedPlanState, row: TaskRow): Sum | undefined {
   const isDoubted = doubtedField(row.entry) === 'budget'
   const sum = isDoubted || row.leftOut !== null ? budgetsIn(typed).get(row.entry)?.sum : undefined
-  const listed = sum && chipSumsOf(typed.plan).get(sum.block)
+  const listed = sum && chipSumsOf(typed).get(sum.block)
   return listed?.find((one) => one.sum.start === sum?.start && one.state === 'undecided')?.sum
 }
 
-/** A table has its own columns, so it shows only what each row is, and the sums that wait for an answer. */
+/** A table has its own columns, so it shows only what each row is, and the sums that are not counted. */
 function cellLines(typed: TypedPlanState, block: Block, sums: readonly ChipSum[]): ChipLine[] {
-  const chips: RowChip[] = sums.filter(({ state }) => state === 'undecided').map((sum) => sumChip(sum))
+  const chips: RowChip[] = sums.filter(({ state }) => state === 'undecided' || state === 'leftOut').map((sum) => sumChip(sum))
   const isLast = blocksOfLine(typed, block.id).at(-1) === block
   const [kind, other] = new Set(isLast ? rowsByBlock(typed)(block.id).map((row) => row.kind) : [])
   if (kind)
@@ -74,7 +74,7 @@ export function createChipSource({
     const ofBlock = (block: Block): Drawn => {
       // A summary reports on rows, and has none itself.
       if (front.summary) return undefined
-      const [own, sums] = [rows.get(block.id) ?? [], chipSumsOf(plan).get(block.id) ?? []]
+      const [own, sums] = [rows.get(block.id) ?? [], chipSumsOf(typed).get(block.id) ?? []]
       if (block.cell) {
         const lines = cellLines(typed, block, sums)
         return lines.length > 0

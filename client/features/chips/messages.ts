@@ -9,6 +9,7 @@ export const chipWords = messages({
     doubtful: (words: string) => `${words}？`,
     offered: (words: string, kind: string) => `“${words}”要列为${kind}吗？`,
     becomeRow: '＋ 列入',
+    become: (kind: string) => `＋ ${kind}`,
     allFields: '填写全部内容…',
   },
   en: {
@@ -18,6 +19,7 @@ export const chipWords = messages({
     doubtful: (words) => `${words}?`,
     offered: (words, kind) => `Is “${words}” a ${kind.toLowerCase()}?`,
     becomeRow: '+ Row',
+    become: (kind) => `+ ${kind}`,
     allFields: 'Fill in all fields…',
   },
 })

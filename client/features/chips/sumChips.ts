@@ -1,33 +1,41 @@
 /** The chips of the sums that are not a row's counted budget. */
+import { decidedRole } from '#shared/plan/decisions/parts.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
-import type { Plan, Sum } from '#shared/plan/plan.ts'
+import type { Sum } from '#shared/plan/plan.ts'
+import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { answerWords } from '../answers/messages.ts'
 import { sumText } from '../fieldEditor/readingText.ts'
 import type { RowChip } from './chip.ts'
 import { chipWords } from './messages.ts'
 
-export type ChipSum = { sum: Sum; state: 'cost' | 'income' | 'stated' | 'subtotal' | 'undecided' }
+export type ChipSum = { sum: Sum; state: keyof typeof LOOKS }
 
 const LOOKS = {
   cost: 'money',
   income: 'income',
   stated: 'quiet',
   subtotal: 'quiet',
+  leftOut: 'struck',
   undecided: 'asks',
 } as const
 
 const inState = (state: ChipSum['state'], sums: readonly Sum[]): ChipSum[] =>
   sums.map((sum) => ({ sum, state }))
 
-/** By block, in text order. A sum that she has left out has no chip. */
-export const chipSumsOf = memoizeWeak(({ costs = [], income = [], budget }: Plan) => {
+/** By block, in text order. A sum that only the rules leave out, such as a goal's target, has no chip. */
+export const chipSumsOf = memoizeWeak(({ plan, front }: TypedPlanState) => {
+  const { costs = [], income = [], budget } = plan
   const { stated, subtotals = [], leftOut = [] } = budget ?? {}
   const all = [
     ...inState('cost', costs),
     ...inState('income', income),
     ...inState('stated', stated ? [stated] : []),
     ...inState('subtotal', subtotals),
+    ...inState(
+      'leftOut',
+      leftOut.filter((sum) => sum.isDecided && decidedRole(sum, front.decisions) === 'leftOut'),
+    ),
     ...inState(
       'undecided',
       leftOut.filter(({ isDecided }) => !isDecided),
