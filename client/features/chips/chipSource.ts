@@ -40,7 +40,9 @@ function openSumOf(typed: TypedPlanState, row: TaskRow): Sum | undefined {
 
 /** A table has its own columns, so it shows only what each row is, and the sums that are not counted. */
 function cellLines(typed: TypedPlanState, block: Block, sums: readonly ChipSum[]): ChipLine[] {
-  const chips: RowChip[] = sums.filter(({ state }) => state === 'undecided' || state === 'leftOut').map((sum) => sumChip(sum))
+  const chips: RowChip[] = sums
+    .filter(({ state }) => state === 'undecided' || state === 'leftOut')
+    .map((sum) => sumChip(sum))
   const isLast = blocksOfLine(typed, block.id).at(-1) === block
   const [kind, other] = new Set(isLast ? rowsByBlock(typed)(block.id).map((row) => row.kind) : [])
   if (kind)

@@ -219,6 +219,15 @@ describe('[R22] the lines of a budget', () => {
     '个人奖品最高700元，超出不报。',
     '旧器材变卖，估计可得700元。',
     '为会员投保，保费合计700元，统一缴纳。',
+    '应急款 700元（今年不动用）',
+    '校方答应再补助工会700元。',
+    '报销的最高限额——700元',
+    '活期孳息，计700元',
+    '球馆出租：700元',
+    '月收入低于700元的可以申请帮扶。',
+    '茶话会的700元由会费收入解决。',
+    'Unspent: £700',
+    'Cake stall about £700',
   ])('in a budget, %s is dashed and gives no row', (sentence) => {
     const body = sentence.includes('£')
       ? `¶Budget¶${sentence}¶Hall £300`
@@ -230,6 +239,8 @@ describe('[R22] the lines of a budget', () => {
     '¶Budget¶Hoodies for the leavers: £700, ordered early.',
     '¶Budget¶The new mower will cost £700.',
     '一、经费预算¶1.在职职工体检补贴700元。',
+    '一、经费预算¶购书款 700元',
+    '一、经费预算¶困难帮扶资金：700元',
     '一、经费预算¶书屋的书已经旧了，今年拿出700元添置新书。',
   ])('%s is a cost', (body) => expect(moneyOf(imported(body))).toEqual({ ...NONE, rows: [], costs: [700] }))
 

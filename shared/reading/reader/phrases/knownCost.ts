@@ -198,17 +198,37 @@ const STATES = withFlags(
   /\b(?:for|on|to|from|of|at|with|in|by)$/u,
 )
 const MAX_LISTED_NAME = { characters: 16, words: 8 }
+/** A name that ends in money or a trade, and not in a thing, an event or a fee, does not say which way it goes. */
+const ENDS_IN_MONEY = withFlags(
+  'i',
+  pattern`(?:${[/[金款额息贴助余值]/u, words`资产 分成 出[租售] [义变]卖`]})$`,
+  pattern`\b${words`held letting stall`}s?(?: approx| about)?$`,
+)
+const GIVEN = oneOf(words`帮扶 [救互]助 助学 困难 保障 奖 礼 酬 劳务`)
+
+/** Money that is named after what it pays for: 体检补贴, 购书款, 帮扶资金. */
+function namesItsUse(name: string): boolean {
+  const use = name.replace(/(?:资?金|款|[补津][贴助])$/u, '')
+  return use !== name && (isWork(use) || GIVEN.test(use))
+}
+
+/** The last words before a listed sum: the 往年节余 of 往年节余，计900元. */
+export function listedName(lead: string): string {
+  const clauses = lead.replace(/\([^()]*\)/gu, '').split(NAME_END)
+  const names = clauses.map((one) => one.replace(/(?:^\s*共?计|约)?[\s=]*$/u, ''))
+  return (names.findLast((one) => /\p{L}/u.test(one)) ?? '').replace(LEAD_IN, '').trim()
+}
 
 /**
  * Whether a budget lists the sum under a name, as in 教工之家1.2万 and "Insurance - £420, due in June". A sentence about it
  * may tell of anything. The parts are as for `isUngoverned`.
  */
 export function isListedPrice(lead: string, sum: string, after: string): boolean {
-  const clauses = lead.replace(/\([^()]*\)/gu, '').split(NAME_END)
-  const name = (clauses.findLast((one) => /\p{L}/u.test(one)) ?? '').replace(LEAD_IN, '').trim()
+  const name = listedName(lead)
   if (THRESHOLD.test(sum) || STATES.test(name)) return false
+  if (ENDS_IN_MONEY.test(name) && !namesItsUse(name)) return false
   if (!KNOWN_AFTER.test(after) && !AFTER_OWN_PRICE.test(after)) return false
-  // A union pays its 补贴, so only an English name shows that money comes in.
+  // A union pays its 困难补助, so only an English name shows that money comes in.
   return /\p{Script=Han}/u.test(name)
     ? name.length <= MAX_LISTED_NAME.characters
     : name.split(' ').length <= MAX_LISTED_NAME.words && !SEEKS_MONEY.test(lead)

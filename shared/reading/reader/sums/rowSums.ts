@@ -5,7 +5,7 @@ import { sum } from '#shared/plan/lib/sum.ts'
 import { type Amount, ceilingOf } from '#shared/plan/plan.ts'
 import { markerLength } from '../items/proseTask.ts'
 import { looseMonths } from '../phrases/looseMonths.ts'
-import { isListedPrice, isUngoverned, seeksMoney } from '../phrases/knownCost.ts'
+import { isListedPrice, isUngoverned, listedName, seeksMoney } from '../phrases/knownCost.ts'
 import { COMES_IN, isCost, isQualified } from '../phrases/spending.ts'
 import { isChosenRow, lineRowOf } from '../items/rowOfLine.ts'
 import type { Span } from '../text/clauses.ts'
@@ -25,14 +25,14 @@ import { withRates, type WorkedPrice } from './rates.ts'
 /** Money that comes in. */
 export const NAMES_INCOME = withFlags(
   'i',
-  words`收入 来源 回拨 拨[缴入] 返还 赞助 捐款 利息 (?:上级|财政|行政|政府).{0,4}(?:补[助贴]|拨)`,
+  words`收入 来源 回拨 拨[缴入] 返还 赞助 捐款 利息 (?:上级|财政|行政|政府|[省市区县]总).{0,6}(?:补[助贴]|拨) 下拨`,
   pattern`\b${words`income revenues? receipts proceeds takings profits? sponsorships? grant precept make raises? (?:brings?|coming)\sin`}\b|^in:`,
 )
 /** A limit, or money that is only there: it is never spent as such. */
 export const LIMIT = withFlags(
   'i',
-  words`限额 上限 额度 审批 单笔 可用 总盘 结[余转] 余额 [剩还]余`,
-  pattern`\b${words`limit(?:s|ed)? cap(?:s|ped)? ceiling threshold approval reserves? balance bank (?:brought|carried)\sforward`}\b`,
+  words`限额 上限 额度 审批 单笔 可用 总盘 结[余转] 余额 [剩还]余 存款 储备 起点 [权为]限`,
+  pattern`\b${words`limit(?:s|ed)? cap(?:s|ped)? ceiling threshold approval reserves? balance bank savings hold(?:s|ing) (?:brought|carr\w+).forward`}\b`,
 )
 /** A figure that has been replaced, or is another year's. */
 const FORMER = withFlags(
@@ -77,7 +77,11 @@ function shapeOf(shape: Shape, price: WorkedPrice, clause: string, isBudgetLine:
   if (FORMER.test(clause)) return 'past'
   // A task's figure is only offered as income if it names no currency, or is yet to be asked for.
   const isSure = isBudgetLine || (price.amount.unit !== '' && !/申请|争取/u.test(clause))
-  if (NAMES_INCOME.test(clause)) return isSure ? 'income' : 'unclear'
+  // 月收入低于1800元 is a threshold, 个人收入讲座讲课费 a fee, and 由会费收入解决 says what pays.
+  const isOther =
+    price.amount.comparator.startsWith('<') ||
+    /[低高少多]于|(?<![会经])费\P{L}*$|[由从].{0,4}收入/u.test(clause)
+  if (NAMES_INCOME.test(clause)) return isSure && !isOther ? 'income' : 'unclear'
   if (shape === 'partial' && !price.isWorked) return shape
   if (isBudgetLine && ['total', 'subtotal', 'part', 'overall'].includes(shape)) return shape
   // "Agreed budget £7,500" may be all of it.
@@ -101,6 +105,14 @@ function isTaskPrice(written: string, price: WorkedPrice, previous?: Span, next?
   return isCost(written, price) || isUngoverned(lead, text.slice(price.start, price.end), rest)
 }
 
+/** Anywhere in a line, these say that its money stays where it is, or is given to the committee. */
+const NOT_SPENT = withFlags(
+  'i',
+  pattern`[不未].{0,2}${words`动用 使用 安排 分配 列支`}`,
+  pattern`${words`给 补[助贴] 资助 奖励`}${words`工会 本会 我们`}`,
+  /\bun(?:allocated|spent|committed|touched)\b|\bnot (?:to be |be |for )?(?:spen|touch|us)/u,
+)
+
 /** In a budget, a sum is a cost if it is listed under a name, or its sentence says so. */
 export function isBudgetCost(written: string, price: Value, previous?: Span, next?: Span): boolean {
   const text = plainForm(written)
@@ -110,6 +122,7 @@ export function isBudgetCost(written: string, price: Value, previous?: Span, nex
   const rest = next && !CLAUSE_END.test(after) ? '' : after
   // A bound whose sentence goes on is mostly a rule: 奖品最高500元，超出不报.
   if (price.amount.comparator === '<=' && /\p{L}/u.test(rest)) return false
+  if (NOT_SPENT.test(lead + after) || LIMIT.test(listedName(lead))) return false
   return isCost(written, price) || isListedPrice(lead, text.slice(price.start, price.end), rest)
 }
 
