@@ -10,6 +10,8 @@ import type { EditorView } from '@tiptap/pm/view'
 const SAMPLES = 8
 /** With fewer, the median cannot tell a moved block from a shift. */
 const MIN_ANCHORS = 3
+/** A hit test costs more than all else in a scroll, so anchors last until the screen has moved by this share. */
+const MAX_SCROLL = 0.5
 
 /** `top` is measured from the start of the scrolled content. */
 type Anchor = { id: string; element: Element; top: number }
@@ -32,6 +34,8 @@ class ScrollAnchor {
   private anchors: Anchor[] = []
   /** The scroll position when the anchors were measured. */
   private scrollTop = 0
+  /** The scroll position when the screen was last sampled anew. */
+  private sampledAt = 0
 
   constructor(view: EditorView, scroller: HTMLElement) {
     this.view = view
@@ -69,7 +73,9 @@ class ScrollAnchor {
     const shift = Math.abs(start - this.scrollTop) > clientHeight ? 0 : this.shift()
     if (Math.abs(start + shift - scrollTop) >= 0.5) scroller.scrollTop = start + shift
     // In a long text, what comes into view is laid out a frame later. Until then the screen shows other blocks, or none.
-    this.pick(start === this.scrollTop ? this.anchors.flatMap((anchor) => this.locate(anchor) ?? []) : [])
+    const isNew = start !== this.scrollTop && Math.abs(start - this.sampledAt) > MAX_SCROLL * clientHeight
+    if (isNew) this.sampledAt = start
+    this.pick(isNew ? [] : this.anchors.flatMap((anchor) => this.locate(anchor) ?? []))
   }
 
   inView(): BlockInView[] {

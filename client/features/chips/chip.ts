@@ -14,7 +14,7 @@ export type ChipAction =
   | { type: 'line'; block: BlockId; words?: BlockSpan }
 
 export type RowChip = {
-  /** `asks` is dashed, and waits for an answer. `empty` shows only in the line with the cursor or the mouse. */
+  /** `asks` is dashed, and waits for an answer. `empty` shows only in the line with the cursor. */
   look: 'plain' | 'target' | 'money' | 'income' | 'quiet' | 'struck' | 'kind' | 'asks' | 'empty' | 'more'
   /** Its column. */
   slot: 'lead' | 'owners' | 'money' | 'more'
