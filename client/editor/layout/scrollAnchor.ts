@@ -5,19 +5,18 @@
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import { Plugin, type PluginView } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
+import { blocksOnScreen, isOnScreen } from './blocksOnScreen.ts'
 
-/** Points of the screen at which blocks are picked. There are several, because any block may be deleted or moved. */
-const SAMPLES = 8
-/** With fewer, the median cannot tell a moved block from a shift. */
+/** Any block may be deleted or moved. With fewer, the median cannot tell a moved block from a shift. */
 const MIN_ANCHORS = 3
-/** A hit test costs more than all else in a scroll, so anchors last until the screen has moved by this share. */
-const MAX_SCROLL = 0.5
 
 /** `top` is measured from the start of the scrolled content. */
 type Anchor = { id: string; element: Element; top: number }
 
 /** `top` is measured from the top of the scroller's box. */
 export type BlockInView = { id: string; top: number }
+
+const topOf = (element: Element, origin: number): number => element.getBoundingClientRect().top - origin
 
 const anchorOf = new WeakMap<EditorView, ScrollAnchor>()
 
@@ -34,8 +33,6 @@ class ScrollAnchor {
   private anchors: Anchor[] = []
   /** The scroll position when the anchors were measured. */
   private scrollTop = 0
-  /** The scroll position when the screen was last sampled anew. */
-  private sampledAt = 0
 
   constructor(view: EditorView, scroller: HTMLElement) {
     this.view = view
@@ -72,10 +69,7 @@ class ScrollAnchor {
     const start = before ?? (isClamped ? this.scrollTop : scrollTop)
     const shift = Math.abs(start - this.scrollTop) > clientHeight ? 0 : this.shift()
     if (Math.abs(start + shift - scrollTop) >= 0.5) scroller.scrollTop = start + shift
-    // In a long text, what comes into view is laid out a frame later. Until then the screen shows other blocks, or none.
-    const isNew = start !== this.scrollTop && Math.abs(start - this.sampledAt) > MAX_SCROLL * clientHeight
-    if (isNew) this.sampledAt = start
-    this.pick(isNew ? [] : this.anchors.flatMap((anchor) => this.locate(anchor) ?? []))
+    this.pick(start !== this.scrollTop)
   }
 
   inView(): BlockInView[] {
@@ -85,7 +79,7 @@ class ScrollAnchor {
   /** The cheap check for local keys, which rarely change anything above. */
   hasShifted(): boolean {
     const [first] = this.anchors
-    return first !== undefined && Math.abs(this.topOf(first.element) - first.top) >= 0.5
+    return first !== undefined && Math.abs(topOf(first.element, this.origin()) - first.top) >= 0.5
   }
 
   /** Someone who is typing looks at the cursor, so a colleague's edit above it must not move it. */
@@ -100,9 +94,9 @@ class ScrollAnchor {
     for (const child of this.scroller.children) this.sizes.observe(child)
   }
 
-  private topOf(element: Element): number {
-    const { scroller } = this
-    return element.getBoundingClientRect().top - scroller.getBoundingClientRect().top + scroller.scrollTop
+  /** Where the scrolled content starts, in the window. */
+  private origin(): number {
+    return this.scroller.getBoundingClientRect().top - this.scroller.scrollTop
   }
 
   private locate({ id, element }: Anchor): Element | null {
@@ -112,53 +106,47 @@ class ScrollAnchor {
 
   /** The shift of the first anchor that is still among the others. */
   private shift(): number {
+    const origin = this.origin()
     const shifts = this.anchors.flatMap((anchor) => {
       const element = this.locate(anchor)
-      return element === null ? [] : this.topOf(element) - anchor.top
+      return element === null ? [] : topOf(element, origin) - anchor.top
     })
     const median = shifts.toSorted((a, b) => a - b)[shifts.length >> 1] ?? 0
     return shifts.find((shift) => Math.abs(shift - median) < this.scroller.clientHeight / 2) ?? 0
   }
 
-  /** Those of `previous` that are still on the screen stay anchors. */
-  private pick(previous: readonly Element[]): void {
+  private pick(hasScrolled: boolean): void {
     this.scrollTop = this.scroller.scrollTop
     // At the top, what is added above is meant to be seen.
-    const elements = this.scrollTop <= 0 ? [] : this.visibleBlocks(previous)
+    const elements = this.scrollTop <= 0 ? [] : this.visibleBlocks(hasScrolled)
+    const origin = this.origin()
     const anchors = elements.map((element) => ({
       id: element.getAttribute('data-id') ?? '',
       element,
-      top: this.topOf(element),
+      top: topOf(element, origin),
     }))
     // A block that starts above the screen can change there, so it comes last.
     const isCut = ({ top }: Anchor): number => Number(top < this.scrollTop)
     this.anchors = anchors.toSorted((a, b) => isCut(a) - isCut(b))
   }
 
-  private blocksAtSamples(): Element[] {
-    const { dom } = this.view
-    const { top, height } = this.scroller.getBoundingClientRect()
-    const { left, width } = dom.getBoundingClientRect()
-    const points = Array.from({ length: SAMPLES }, (_, index) => top + (height * (index + 0.5)) / SAMPLES)
-    const hits = points.map((y) =>
-      document.elementsFromPoint(left + width / 2, y).find((hit) => dom.contains(hit)),
-    )
-    return hits.flatMap((hit) => hit?.closest('.tiptap [data-id]') ?? [])
-  }
-
-  private visibleBlocks(previous: readonly Element[]): Element[] {
-    const { state } = this.view
-    const { top, height } = this.scroller.getBoundingClientRect()
-    const staying = previous.filter((element) => {
-      const box = element.getBoundingClientRect()
-      return box.bottom > top && box.top < top + height
-    })
-    const blocks = staying.length >= MIN_ANCHORS ? staying : [...staying, ...this.blocksAtSamples()]
+  /**
+   * Until she scrolls, anchors that are still on the screen stay. In a long text, what comes into view is laid out a
+   * frame later, and until then the screen shows other blocks, or none.
+   */
+  private visibleBlocks(hasScrolled: boolean): Element[] {
+    const { state, dom } = this.view
+    const screen = this.scroller.getBoundingClientRect()
+    const staying = this.anchors
+      .flatMap((anchor) => this.locate(anchor) ?? [])
+      .filter((element) => isOnScreen(element, screen))
+    const kept = hasScrolled ? [] : staying
+    const blocks = kept.length >= MIN_ANCHORS ? kept : [...kept, ...blocksOnScreen(dom, screen, staying[0])]
     const { $head } = state.selection
     const cursor = this.view.hasFocus() && $head.depth > 0 ? this.view.nodeDOM($head.before()) : null
     if (cursor instanceof Element && cursor.hasAttribute('data-id')) {
       const y = cursor.getBoundingClientRect().top
-      if (y >= top && y < top + height) blocks.push(cursor)
+      if (y >= screen.top && y < screen.bottom) blocks.push(cursor)
     }
     return [...new Set(blocks)]
   }

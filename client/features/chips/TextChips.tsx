@@ -9,6 +9,7 @@ import { FieldTools } from '../fieldEditor/FieldTools.tsx'
 import { createChipSource } from './chipSource.ts'
 import { ChipTools } from './ChipTools.tsx'
 import { LineOffer } from './LineOffer.tsx'
+import { usePointedLine } from './usePointedLine.ts'
 import './chips.css'
 
 type Props = { editor: Editor; journal: Journal; editable: boolean }
@@ -38,6 +39,7 @@ export function TextChips({ editor, journal, editable }: Props): ReactNode {
   useEffect(() => {
     if (!editor.isDestroyed) showChips(editor.view, chipsOf)
   }, [editor, chipsOf])
+  usePointedLine(editor)
   if (!editable) return null
   return (
     <>
