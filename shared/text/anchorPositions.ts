@@ -86,7 +86,9 @@ function decode(encoded: string | null): Y.RelativePosition | null {
 }
 
 /** Whether `from` and `to` are Yjs relative positions, of whatever document. */
-export const hasPositions = ({ from, to }: Ends): boolean => decode(from) !== null && decode(to) !== null
+export const hasPositions = memoizeWeak(
+  ({ from, to }: Ends): boolean => decode(from) !== null && decode(to) !== null,
+)
 
 /** Where two positions are now, in order and not empty; null when they hold nothing. */
 export function heldSpan(doc: Y.Doc, { pieces }: DocPassages, { from, to }: Ends): SpotSpan | null {

@@ -91,6 +91,15 @@ function blockAfterLoss(anchor: Anchor, { source, from }: Removed, change: TextC
   return passages[starts.findIndex((start) => start >= position)]?.block
 }
 
+/** Most comments are far from an edit, and only move with it. Null if it may concern this one. */
+function carriedAlong(track: Track, { kept }: TextChange): Track | null {
+  const [range, second] = track.ranges
+  if (!range || second || track.lost.length > 0 || track.caret !== undefined) return null
+  const shift = kept.find(({ from, to }) => from <= range.from && range.to <= to)?.shift
+  if (shift === undefined) return null
+  return shift === 0 ? track : { ...track, ranges: [{ from: range.from + shift, to: range.to + shift }] }
+}
+
 function advance(track: Track, { kind, cut, pasted }: LoggedEdit, change: TextChange): Track {
   const { ranges, lost, caret, isTouched } = followWords(change, track)
   const mayReturn = ({ source, from, cut: own }: Track['lost'][number]): boolean =>
@@ -199,14 +208,13 @@ export class WordTracker {
     const { doc } = edit.transaction
     const change = changeOf(edit)
     const seen = edit.kind === 'undo' ? this.goBackTo(doc, edit.isRedo) : undefined
-    const tracks = [...this.tracks].map(([key, track]): [string, Track] => {
+    const tracks = new Map<string, Track>()
+    this.tracks.forEach((track, key) => {
       const old = seen?.get(key)
-      return [
-        key,
-        old ? { ...old, caret: undefined, touchedBy: track.touchedBy } : advance(track, edit, change),
-      ]
+      const restored = old && { ...old, caret: undefined, touchedBy: track.touchedBy }
+      tracks.set(key, restored ?? carriedAlong(track, change) ?? advance(track, edit, change))
     })
-    this.remember(doc, new Map(tracks))
+    this.remember(doc, tracks)
   }
 
   /** Follows each comment through the edits. `found` is where it is without fresh positions. False if none were needed. */
