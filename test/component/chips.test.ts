@@ -193,10 +193,21 @@ test('[R13] two clicks change a row’s kind, also among several, or make a row 
   await answers.choose('普通文字')
   await chipsOf(plan, '书屋').toEqual([expect.stringMatching(/^2个/u)])
   await editor.selectAfter('感谢')
-  await chips.offer.click()
-  await answers.choose('工作')
+  await chips.offer.hover()
+  await plan.button('＋ 工作').click()
   await rowsOf(plan).toEqual(expect.arrayContaining(['goal 趣味运动会', ' 感谢各位老师的支持']))
   await expect.poll(() => chips.offer.count()).toBe(0)
+})
+
+test('⋯ shows in the line that the mouse was moved onto, and in the cursor’s', async () => {
+  const { chips, editor, page } = await mount(TEXT)
+  const isShown = (text: string): Promise<boolean> =>
+    chips.chip(text, '⋯').evaluate((chip) => getComputedStyle(chip, '::after').visibility === 'visible')
+  await editor.selectAfter('趣味')
+  await chips.line('走访').hover()
+  await expect.poll(() => Promise.all(['走访', '趣味', '慰问王芳'].map(isShown))).toEqual([true, true, false])
+  await page.mouse.move(0, 0)
+  await expect.poll(() => isShown('走访')).toBe(false)
 })
 
 test('[R13] on a phone, a tap on a plain line and a tap on a kind make it a row', async () => {

@@ -65,7 +65,7 @@ export class Chips extends Region {
       .evaluateAll((all) => all.map(({ dataset }) => dataset['subtotal'] ?? ''))
   }
 
-  /** An empty chip shows only with the cursor in its line, and ⋯ also with the mouse. */
+  /** An empty chip shows only with the cursor in its line. */
   async open(text: Name, words: string): Promise<void> {
     const [line, chip] = [this.line(text), this.chip(text, words)]
     await chip.waitFor({ state: 'attached' })

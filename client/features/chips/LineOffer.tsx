@@ -41,7 +41,7 @@ const hasNoChips = (typed: TypedPlanState, block: BlockId): boolean =>
   !blocksOfLine(typed, block).some((one) => rowOffers(typed, one).length > 0) &&
   lineSubject(typed, block).lines.length > 0
 
-/** A phone has room for these below the line, which saves the tap that opens the menu. */
+/** These have buttons of their own, which saves the click that opens the menu. */
 const KINDS = ['goal', 'monthlyItem'] as const
 
 /** If the answer is refused, the menu opens, and says why when she tries it there. */
