@@ -57,6 +57,22 @@ test.each([
 })
 
 test.each([
+  ['off the screen', '第3段'],
+  ['on the screen', '第69段'],
+])('[variant %$][T14] a tapped line stays in place when the cursor leaves a line %s', async (_, left) => {
+  const { editor, page } = await mount(Array.from({ length: 120 }, (__, n) => line(n)).join('\n'), PHONE)
+  await editor.block(left).tap()
+  await editor.block(left).and(page.locator('[data-cursor]')).waitFor()
+  const tapped = editor.block('第70段')
+  await tapped.evaluate((element) => element.scrollIntoView({ block: 'center' }))
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(resolve)))
+  const before = await boxOf(tapped)
+  await tapped.tap()
+  await expect.poll(async () => (await boxOf(tapped)).height).toBeGreaterThan(before.height)
+  expect((await boxOf(tapped)).y).toBeCloseTo(before.y, -0.5)
+})
+
+test.each([
   ['far above', 20, 60],
   ['just above', 230, 60],
   ['across several screens', 100, 95],

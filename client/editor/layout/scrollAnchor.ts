@@ -5,6 +5,7 @@
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import { Plugin, type PluginView } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
+import { markedLine } from '../readings/cursorLine.ts'
 import { blocksOnScreen, isOnScreen } from './blocksOnScreen.ts'
 
 /** Any block may be deleted or moved. With fewer, the median cannot tell a moved block from a shift. */
@@ -175,9 +176,12 @@ export function scrollAnchoring(): Plugin<number | undefined> {
       placed.observe(view.dom)
       return {
         update: ({ state }, previous) => {
-          if (anchor === null || state.doc === previous.doc) return
-          const before = plugin.getState(state)
-          if (before !== undefined) anchor.preferCursor()
+          const isEdited = state.doc !== previous.doc
+          // The cursor's line is taller. When another line becomes that, the text's own height stays.
+          const isInNewLine = !isEdited && markedLine(state) !== markedLine(previous)
+          if (anchor === null || !(isEdited || isInNewLine)) return
+          const before = isEdited ? plugin.getState(state) : undefined
+          if (before !== undefined || isInNewLine) anchor.preferCursor()
           if (before !== undefined || anchor.hasShifted()) anchor.refresh(before)
         },
         destroy: () => {
