@@ -5,7 +5,7 @@
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import { Plugin, type PluginView } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
-import { markedLine } from '../readings/cursorLine.ts'
+import { markedLine } from './cursorLine.ts'
 import { blocksOnScreen, isOnScreen } from './blocksOnScreen.ts'
 
 /** Any block may be deleted or moved. With fewer, the median cannot tell a moved block from a shift. */
