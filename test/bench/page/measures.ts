@@ -141,6 +141,8 @@ async function settle(page: Page): Promise<void> {
   const cdp = await page.context().newCDPSession(page)
   let cpuMs = Infinity
   while (cpuMs > sized(MAX_IDLE_CPU_MS, Infinity)) cpuMs = await cpuMsOf(cdp, () => pause(SETTLE_MS))
+  // Opening leaves garbage, whose collection would fall among the strokes of some rounds and not of others.
+  await cdp.send('HeapProfiler.collectGarbage')
   await cdp.detach()
 }
 
