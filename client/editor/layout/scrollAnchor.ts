@@ -5,11 +5,11 @@
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import { Plugin, type PluginView } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
-import { markedLine } from './cursorLine.ts'
 import { blocksOnScreen, isOnScreen } from './blocksOnScreen.ts'
 
 /** Any block may be deleted or moved. With fewer, the median cannot tell a moved block from a shift. */
 const MIN_ANCHORS = 3
+const CURSOR_LINE = '.tiptap [data-cursor]'
 
 /** `top` is measured from the start of the scrolled content. */
 type Anchor = { id: string; element: Element; top: number }
@@ -174,11 +174,14 @@ export function scrollAnchoring(): Plugin<number | undefined> {
       }
       const placed = new ResizeObserver(attach)
       placed.observe(view.dom)
+      let cursorLine: Element | null = null
       return {
         update: ({ state }, previous) => {
           const isEdited = state.doc !== previous.doc
           // The cursor's line is taller. When another line becomes that, the text's own height stays.
-          const isInNewLine = !isEdited && markedLine(state) !== markedLine(previous)
+          const left = cursorLine
+          if (!left?.matches(CURSOR_LINE)) cursorLine = view.dom.querySelector(CURSOR_LINE)
+          const isInNewLine = !isEdited && cursorLine !== left
           if (anchor === null || !(isEdited || isInNewLine)) return
           const before = isEdited ? plugin.getState(state) : undefined
           if (before !== undefined || isInNewLine) anchor.preferCursor()

@@ -10,10 +10,6 @@ const key = new PluginKey<State>('cursorLine')
 const lineOf = ({ selection: { $head } }: EditorState): number =>
   $head.parent.isTextblock ? $head.before() : -1
 
-/** The position of the marked paragraph. While the mouse is pressed, it is still the one that she left. */
-export const markedLine = (state: EditorState): number | undefined =>
-  key.getState(state)?.decorations.find()[0]?.from
-
 function markLine(doc: Node, position: number): DecorationSet {
   const node = position < 0 ? null : doc.nodeAt(position)
   return node === null
@@ -29,7 +25,8 @@ function holdWhilePressed(view: EditorView): void {
     const own = view.isDestroyed ? undefined : key.getState(view.state)
     if (!own) return
     own.isHeld = false
-    if (markedLine(view.state) !== lineOf(view.state)) view.dispatch(view.state.tr.setMeta(key, true))
+    if (own.decorations.find()[0]?.from !== lineOf(view.state))
+      view.dispatch(view.state.tr.setMeta(key, true))
   }
   for (const type of ['mouseup', 'dragend', 'keydown', 'contextmenu'])
     addEventListener(type, release, { signal: stop.signal })
@@ -43,9 +40,9 @@ export const cursorLine = (): Plugin<State> =>
     key,
     state: {
       init: (_config, state) => ({ decorations: markLine(state.doc, lineOf(state)), isHeld: false }),
-      apply: ({ docChanged }, own, before, state) => {
+      apply: ({ docChanged }, own, _before, state) => {
         const line = lineOf(state)
-        const stays = !docChanged && (own.isHeld || markedLine(before) === line)
+        const stays = !docChanged && (own.isHeld || own.decorations.find()[0]?.from === line)
         return stays ? own : { ...own, decorations: markLine(state.doc, line) }
       },
     },
