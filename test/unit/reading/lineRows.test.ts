@@ -191,6 +191,20 @@ describe('[R22] the money of a task', () => {
   })
 })
 
+describe('[R22] a task whose fields are set apart', () => {
+  test.each([
+    '4月¶义务植树／王芳／900元',
+    '4月¶换窗帘 布料700 安装另加200 一共900',
+    'Seed swap | April | Priya | £900¶Quiz | May | Dev¶Picnic | June | Dev',
+  ])('%s costs 900', (body) => expect(moneyOf(imported(body)).rows[0]).toBe(900))
+
+  test('the fund that pays for it is no income', () =>
+    expect(moneyOf(imported('4月¶茶话会，所需900元从行政补助中列支')).income).toEqual([]))
+
+  test('a column headed 谁 has the owners', () =>
+    expect(imported('事项\t月份\t谁来办\n植树\t3月\t王芳').plan.monthly[0]?.owners).toEqual(['王芳']))
+})
+
 describe('[R22] the lines of a budget', () => {
   test('an income or a limit is never a cost', () => {
     const text = imported(
@@ -228,6 +242,12 @@ describe('[R22] the lines of a budget', () => {
     '茶话会的700元由会费收入解决。',
     'Unspent: £700',
     'Cake stall about £700',
+    'The nursery pays us £700',
+    'Rebate from region £700',
+    'No order to exceed £700.',
+    'Garage sponsoring £700',
+    '园长那边批了700元',
+    '存折上目前700元',
   ])('in a budget, %s is dashed and gives no row', (sentence) => {
     const body = sentence.includes('£')
       ? `¶Budget¶${sentence}¶Hall £300`
@@ -258,6 +278,47 @@ describe('[R22] the lines of a budget', () => {
     const { costs, rows } = moneyOf(imported(body))
     expect({ costs, rows: rows.filter(Boolean) }).toEqual(money)
   })
+
+  test.each([
+    '¶Finances¶Beehive rents £700¶Raffle sales £90¶Catering £300',
+    '一、经费预算¶镇里配套700元¶卖旧书报 90元¶场地费300元',
+  ])('among sums that may be income, only a known cost counts: %s', (body) =>
+    expect(moneyOf(imported(body))).toEqual({ rows: [], costs: [300], income: [], dashed: [700, 90] }),
+  )
+
+  test.each([
+    [
+      'its total bears them out',
+      '¶Finances¶Gravel £700¶Raffle sales £90¶Catering £300¶Total spending £1,000',
+    ],
+    ['the heading names spending', '¶Expenditure¶Gravel £700¶Travel grants £90¶Catering £300'],
+    [
+      'the income has its own label',
+      '¶Finances¶Income:¶Subs £50¶Costs:¶Gravel £700¶Travel grants £90¶Catering £300',
+    ],
+    ['the income is called so', '一、经费预算¶躺椅700元¶会费收入90元¶场地费300元'],
+    ['the other sum is a limit', '一、经费预算¶躺椅700元¶单笔限额90元¶场地费300元'],
+  ])('names that are not known count if %s', (_, body) =>
+    expect(moneyOf(imported(body)).costs).toEqual([700, 300]),
+  )
+
+  test('saying that one sum is income puts no other in doubt', () => {
+    const text = imported('¶Finances¶Beehive rents £700¶Gravel £300')
+    const [sum = expect.unreachable()] = text.plan.costs ?? []
+    const answered = written(text, { type: 'sum', sum, as: 'income' })
+    expect(moneyOf(answered)).toEqual({ rows: [], costs: [300], income: [700], dashed: [] })
+  })
+
+  test.each([
+    ['一、经费来源¶1. 县总回拨经费9000元¶2. 会费收入700元', { income: [9000, 700], costs: [] }],
+    ['一、经费预算¶（一）读书券900元。¶（二）住院慰问700元。', { income: [], costs: [900, 700] }],
+    ['一、工作目标¶1、发展会员20人¶五、经费预算¶1.慰问品900元', { income: [], costs: [900] }],
+    ['¶Costs¶Phone 12 a month¶Stamps £40', { costs: [144, 40] }],
+    ['一、经费预算¶意外险 一人30 40人 1200', { costs: [1200] }],
+    ['一、经费预算¶慰问先放900元，一户最多给300', { costs: [900] }],
+  ])('%s has each sum once, however its lines are numbered', (body, money) =>
+    expect(moneyOf(imported(body))).toMatchObject(money),
+  )
 
   test('a label right below the last month’s tasks opens the income', () => {
     const text = imported('May¶Fair £80¶June¶Quiz £40¶Income¶Raffle £300¶Subs £500')

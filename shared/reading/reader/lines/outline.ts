@@ -276,12 +276,16 @@ export class NumberTracker {
     return (this.last[level] ?? 0) + 1
   }
 
-  /** Whether a heading's number restarts, continues, skips one, repeats one, or is the first of an excerpt. */
+  /** Whether a heading's number restarts, continues, skips one, repeats one, or is the first of an excerpt. A standard section may have any. */
   isPlausible({ level, value }: TypedNumber, heading: string): boolean {
     const expected = this.expected(level)
     const isRepeat = level === 1 && value === expected - 1 && heading.length <= MAX_REPEATED_HEADING
     const startsExcerpt = expected === 1 && heading.length <= 30
-    return value === 1 || value === expected || value === expected + 1 || isRepeat || startsExcerpt
+    const isStandard =
+      level === 1 && heading.length <= MAX_REPEATED_HEADING && NAMED_KINDS.has(sectionKind(heading))
+    return (
+      isStandard || value === 1 || value === expected || value === expected + 1 || isRepeat || startsExcerpt
+    )
   }
 
   record({ level, value, text }: TypedNumber): void {

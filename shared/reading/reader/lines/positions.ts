@@ -2,6 +2,7 @@
 import type { LineRow } from '#shared/plan/blocks/row.ts'
 import { fieldsIn, isFieldLine } from '#shared/plan/fields/fields.ts'
 import { splitRuns } from '#shared/plan/lib/splitRuns.ts'
+import { typedNumber } from '#shared/plan/numbering/numbering.ts'
 import { type NewBlock, undatedItem } from '../items/monthRun.ts'
 import { isTitle } from '../front/sections.ts'
 import { goalsIn } from '../goals/goals.ts'
@@ -65,6 +66,12 @@ function isRecordTitle({ text }: NewBlock, next: NewBlock | undefined): boolean 
   const names =
     next?.kind === 'paragraph' && isFieldLine(next.text) ? fieldsIn(next.text).map(({ name }) => name) : []
   return isListLine(text) && names.includes('due') && names.length > 1
+}
+
+/** Whether a budget's heading is just a priced line. A numbered one may open another section, or a group of lines. */
+function isBudgetLine({ level = 0, number, text }: NewBlock, next: NewBlock | undefined): boolean {
+  const isLeaf = next === undefined || (next.level ?? typedNumber(next.text)?.level ?? Infinity) <= level
+  return level > 0 && (!number || isLeaf) && isPricedLine(text, true)
 }
 
 const MIN_DATED_LINES = 3
@@ -143,12 +150,15 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     if (
       isHeading &&
       !hasColumns &&
-      level !== 0 &&
-      !block.number &&
-      list === 'costs' &&
-      isPricedLine(text, true)
+      (list === 'costs' || list === 'income') &&
+      isBudgetLine(block, blocks[at + 1])
     )
-      return { kind: 'paragraph', lead: block.lead, text, row: 'cost' }
+      return {
+        kind: 'paragraph',
+        lead: block.lead,
+        text: (block.number ?? '') + text,
+        row: list === 'costs' ? 'cost' : list,
+      }
     if (isHeading && (level ?? 0) > 1 && list === 'other' && isRecordTitle(block, blocks[at + 1]))
       return asTask(block)
     const label = isHeading || kind === 'paragraph' ? labelOf(block) : undefined
@@ -162,8 +172,9 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     const goesOn = partsOf(block).number !== '' && partsOf(blocks[at - 1] ?? block).number !== ''
     if (hasLines && list === 'aims' && hasBlankAbove(block) && !goesOn) list = 'other'
     hasLines = true
-    // After a bullet, bars only part the fields of a list's line.
-    if (hasColumns || (hasBullet(block) ? /\t/u : /[\t|｜]/u).test(text)) return block
+    // After a bullet, or in a schedule without a header, bars only part the fields of a list's line.
+    const isListed = hasBullet(block) || (list === 'other' && dated[at] && isInSchedule[at])
+    if (hasColumns || (isListed ? /\t/u : /[\t|｜]/u).test(text)) return block
     if (kind === 'monthlyItem') {
       if (list === 'aims') list = 'other'
       hasTasks = true

@@ -81,7 +81,7 @@ const SEEKS_MONEY = withFlags(
   'i',
   INCOME_WORD,
   words`申[请领] 补[助贴] 收 缴 捐 卖 借支 盈余 结存`,
-  /\b(?:appl[yi]|grant|rais|collect|sell|subsid|bursar|loan|borrow|refund|deposit|receiv|claim|takings)/u,
+  /\b(?:appl[yi]|grant|rais|collect|sell|sold|subsid|bursar|loan|borrow|refund|deposit|receiv|claim|takings)/u,
   /\b(?:sales?|subs|owe[sd]?|cash|gift aid|(?:carr\w+|brought) (?:forward|over))\b/u,
 )
 
@@ -164,7 +164,8 @@ export function isBarePrice(lead: string, sum: string, after: string): boolean {
 const MAX_NAME = { characters: 8, words: 4 }
 const AFTER_OWN_PRICE =
   /^(?:块|ish|左右|吧|算| (?:and|plus|or so|[Ii] think|max|all in|(?:ex|in)cl\w*)\b| [\p{Script=Han}\p{Lu}])/u
-const NAME_END = /[，;。:(|]|,(?!\d)|\.\s|\s[-–—>/]\s|——|(?<=\p{Script=Han}) +(?=\p{L})/u
+const NAME_END =
+  /[，;。:(|]|,(?!\d)|\.\s|\s[-–—>/]\s|——|(?<=\p{Script=Han}{2})\/|(?<=\p{Script=Han}) +(?=\p{L})/u
 
 /**
  * Whether no word makes the sum of a row anything but its price. It stands alone, or after a short name: 春游（张强，1.2万）,
@@ -193,8 +194,8 @@ export function isUngoverned(lead: string, sum: string, after: string): boolean 
 /** The function words of a statement. A name has none: 帮扶专户现存, "The float stays at". */
 const STATES = withFlags(
   'i',
-  /(?<![功技才节])能|(?<![响对适])应(?![急届])|(?<!不)可|[已将须凡尚仍还是得到]|有$|[现结留]存/u,
-  pattern`\b${words`is are was were be has have had will would may must should can we there it`}\b`,
+  /(?<![功技才节])能|(?<![响对适])应(?![急届])|(?<!不)可|[已将须凡尚仍还是得到了着我]|有$|来$|[现目][在前]|[现结留]存/u,
+  pattern`\b${words`is are was were be has have had will would may must should can we us there it no from`}\b`,
   /\b(?:for|on|to|from|of|at|with|in|by)$/u,
 )
 const MAX_LISTED_NAME = { characters: 16, words: 8 }
@@ -228,11 +229,19 @@ export function isListedPrice(lead: string, sum: string, after: string): boolean
   if (THRESHOLD.test(sum) || STATES.test(name)) return false
   if (ENDS_IN_MONEY.test(name) && !namesItsUse(name)) return false
   if (!KNOWN_AFTER.test(after) && !AFTER_OWN_PRICE.test(after)) return false
-  // A union pays its 困难补助, so only an English name shows that money comes in.
   return /\p{Script=Han}/u.test(name)
     ? name.length <= MAX_LISTED_NAME.characters
-    : name.split(' ').length <= MAX_LISTED_NAME.words && !SEEKS_MONEY.test(lead)
+    : name.split(' ').length <= MAX_LISTED_NAME.words
+}
+
+/** Whether a listed sum's name is known to be one of a cost: 秋游, 场地费, "Coach hire". Any other may be an income's. */
+export function isNamedCost(lead: string): boolean {
+  const name = listedName(lead)
+  return isWork(name) || namesItsUse(name) || (name.endsWith('费') && !SEEKS_MONEY.test(name))
 }
 
 /** Whether the words say that money is sought or taken in. */
 export const seeksMoney = (text: string): boolean => SEEKS_MONEY.test(text)
+
+/** The same for a budget's line. A union pays its 困难补助, so that word is no sign there. */
+export const bringsMoney = (text: string): boolean => seeksMoney(text.replaceAll(/补[助贴]/gu, ''))

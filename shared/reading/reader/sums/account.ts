@@ -14,6 +14,7 @@ import { isDoubtful } from '../fields/doubts.ts'
 import { costOf } from './entryCost.ts'
 import type { FoundSum } from './found.ts'
 import { linesWithSums, type SumLine, type SumText, withoutDuplicates } from './lines.ts'
+import { doubtMixedList } from './mixedList.ts'
 import { totalOf } from './rowSums.ts'
 import { isEqualByValue } from '../items/readerState.ts'
 import { type SumAccount, isAuthored, isBudgetLine, openAccounts } from './proposals.ts'
@@ -216,6 +217,7 @@ export function sumAccountsOf(plan: Plan, text: SumText, decisions: Decisions = 
   for (const scope of scopes) doubtProseBesideRows(scope)
   for (const scope of scopes) findGroupTotals(scope)
   for (const scope of scopes) doubtOverall(scope)
+  for (const scope of scopes) doubtMixedList(scope)
   for (const scope of scopes) checkTotals(scope, accounts)
   for (const scope of scopes) doubtByTotals(scope)
   promoteGrandTotal(accounts)

@@ -28,6 +28,9 @@ const AFTER_PRICE = withFlags(
 )
 /** 车1800饭3400, "permit 200 medals 600": the next name and its price follow at once. */
 const NEXT_PRICE = /^(?:\p{Script=Han}{1,4}|(?: [a-z]+){1,2} )\d{2,}0(?![\d%])/iu
+const CALLS_IT_TOTAL = /(?:=|[共合总]计|共|\btotal):? ?$/iu
+/** In a budget, what recurs is a payment, however small: "Phone 12 a month". */
+const PER_PERIOD = /^(?:\/| an? | per )(?:[月年]|(?:mo|month|week|quarter|term|year|yr)\b)/iu
 const COUNTER = pattern`^[${COUNTERS}]`
 
 /** A smaller bare figure is more often a number of something. */
@@ -39,7 +42,11 @@ const isYear = (figure: string): boolean => /^20[2-3]\d$/u.test(figure)
 const isTelephone = (figure: string): boolean => /^\d{7,}(?<!000)$/u.test(figure)
 
 /** The figures of a text outside its dates and the `taken` ranges. */
-export function bareFiguresIn(written: string, taken: readonly Span[]): { prices: Price[]; counts: Count[] } {
+export function bareFiguresIn(
+  written: string,
+  taken: readonly Span[],
+  isBudgetLine = false,
+): { prices: Price[]; counts: Count[] } {
   const text = plainForm(written)
   const skipped = [...taken, ...timesIn(withCapitalMonths(written))]
   const [prices, counts] = [[] as Price[], [] as Count[]]
@@ -56,16 +63,15 @@ export function bareFiguresIn(written: string, taken: readonly Span[]): { prices
     const isChinese = !/[\da-z]/iu.test(figure)
     const hasScale = /.[百千万]|\d[kw]$/iu.test(figure)
     const isRoundPrice = /^\d{2,}0$/u.test(figure) && !COUNTER.test(after)
-    const isApart =
-      spoken !== undefined || AFTER_PRICE.test(after) || (isRoundPrice && NEXT_PRICE.test(after))
+    const isPayment = spoken !== undefined || (isBudgetLine && PER_PERIOD.test(after))
+    const isApart = isPayment || AFTER_PRICE.test(after) || (isRoundPrice && NEXT_PRICE.test(after))
     const amount = parseMoney(figure) && (parseMoney(bound + figure) ?? parseMoney(figure))
-    const mayBeMoney =
-      amount && (spoken !== undefined || amount.value >= MIN_PRICE) && (hasScale || /^\d/u.test(figure))
+    const mayBeMoney = amount && (isPayment || amount.value >= MIN_PRICE) && (hasScale || /^\d/u.test(figure))
     const isMultiplied = /^ ?[×x*@] ?\p{Sc}?\d/iu.test(after)
     const value = numberOf(figure)
     if (mayBeMoney && isApart && !isMultiplied) {
-      const isRound = hasScale || spoken !== undefined || amount.value % 5 === 0
-      const isResult = /= ?$/u.test(before)
+      const isRound = hasScale || isPayment || amount.value % 5 === 0
+      const isResult = CALLS_IT_TOTAL.test(text.slice(Math.max(0, span.start - 8), span.start))
       prices.push({ ...span, amount, role: isResult ? 'total' : 'sum', isDoubtful: !isRound && !isResult })
     } else if (value !== null && (!isChinese || COUNTER.test(after))) {
       const noun = /^个?(\p{Script=Han})|^ ([a-z]+)/iu.exec(after)

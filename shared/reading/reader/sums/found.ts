@@ -35,6 +35,8 @@ export type FoundSum = {
   shape: Shape
   /** Its own words or its column say that it is spent, so it can be a cost outside a budget section. */
   isSpent: boolean
+  /** Only its place in a budget makes it a cost. */
+  isPresumed?: boolean
   /** Differs between the lines of a group and the line that heads them: a style of number, or a column. */
   style: string
 }

@@ -10,7 +10,7 @@ export type WorkedPrice = Price & { isWorked?: boolean }
 const RATE_BEFORE =
   /(?:每|(?<![第统唯])一)个?(?!共|下|起|定|般|直)(\p{Script=Han})[^\d，,。;\s]{0,3} ?$|(?:单价|人均|各):? ?$/u
 const RATE_AFTER = /^(?:[/一](\p{Script=Han}|[a-z]+)| (?:each|apiece)\b| (?:an?|per) ([a-z]+))/iu
-const MEASURE_WORD = /[人个张次场份件套]/u
+const MEASURE_WORD = /[人个位名户张次场份件套]/u
 /** These make a rate of a price only right after its count: 35 copies at, Three awards of, 56人×. */
 const AFTER_COUNT = /^(?:(?: [a-z-]+){0,4},? (?:at|@)| [a-z]+s of|\p{L}{0,2} ?[×x*]) ?$/iu
 const PERIOD = /^(?:个?月|季度?|年度?|month|quarter|year|annum)$/iu

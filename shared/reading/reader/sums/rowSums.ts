@@ -5,7 +5,14 @@ import { sum } from '#shared/plan/lib/sum.ts'
 import { type Amount, ceilingOf } from '#shared/plan/plan.ts'
 import { markerLength } from '../items/proseTask.ts'
 import { looseMonths } from '../phrases/looseMonths.ts'
-import { isListedPrice, isUngoverned, listedName, seeksMoney } from '../phrases/knownCost.ts'
+import {
+  bringsMoney,
+  isListedPrice,
+  isNamedCost,
+  isUngoverned,
+  listedName,
+  seeksMoney,
+} from '../phrases/knownCost.ts'
 import { COMES_IN, isCost, isQualified } from '../phrases/spending.ts'
 import { isChosenRow, lineRowOf } from '../items/rowOfLine.ts'
 import type { Span } from '../text/clauses.ts'
@@ -44,7 +51,7 @@ const FORMER = withFlags(
 const EITHER_WAY = withFlags(
   'i',
   pattern`${COMES_IN}(?<!pay|entry)`,
-  /[返卖]$|[返卖]了|出钱|\b(?:subs|dues|gets|forecast|expected|pledges?|yield)\b/u,
+  /[返卖]$|[返卖]了|出钱|\b(?:subs|dues|sponsor\w*|gets|forecast|expected|pledges?|yield)\b/u,
 )
 
 const CLAUSE_END = /[，;。()|]|,(?!\d)|\.(?:\s|\.|$)| [-–—] |——|(?<=\p{Script=Han}) (?=\p{Script=Han})/u
@@ -62,11 +69,11 @@ export function clauseOf(text: string, own: Span, previous?: Span, next?: Span):
 }
 
 /** The figures of a row's words that may be money, with or without a currency. */
-export function pricesIn(text: string, isGoal = false): WorkedPrice[] {
+export function pricesIn(text: string, isGoal = false, isBudgetLine = false): WorkedPrice[] {
   const written = valuesOf(text)
   const labelled = fieldsIn(text).map(({ start, to }) => ({ start, end: to }))
   const number = { start: 0, end: markerLength(text) }
-  const { prices, counts } = bareFiguresIn(text, [...written, ...labelled, number])
+  const { prices, counts } = bareFiguresIn(text, [...written, ...labelled, number], isBudgetLine)
   // A goal's bare figure is its target.
   const all = [...written, ...(isGoal ? [] : prices)].toSorted((a, b) => a.start - b.start)
   return withRates(text, all, counts)
@@ -80,7 +87,7 @@ function shapeOf(shape: Shape, price: WorkedPrice, clause: string, isBudgetLine:
   // 月收入低于1800元 is a threshold, 个人收入讲座讲课费 a fee, and 由会费收入解决 says what pays.
   const isOther =
     price.amount.comparator.startsWith('<') ||
-    /[低高少多]于|(?<![会经])费\P{L}*$|[由从].{0,4}收入/u.test(clause)
+    /[低高少多]于|(?<![会经])费\P{L}*$|[由从].{0,4}(?:收入|补[助贴]|拨)/u.test(clause)
   if (NAMES_INCOME.test(clause)) return isSure && !isOther ? 'income' : 'unclear'
   if (shape === 'partial' && !price.isWorked) return shape
   if (isBudgetLine && ['total', 'subtotal', 'part', 'overall'].includes(shape)) return shape
@@ -113,17 +120,25 @@ const NOT_SPENT = withFlags(
   /\bun(?:allocated|spent|committed|touched)\b|\bnot (?:to be |be |for )?(?:spen|touch|us)/u,
 )
 
-/** In a budget, a sum is a cost if it is listed under a name, or its sentence says so. */
-export function isBudgetCost(written: string, price: Value, previous?: Span, next?: Span): boolean {
+/** In a budget, a sum is a cost if its words say so, and is presumed to be one if it is only listed under a name. */
+export function budgetCostOf(
+  written: string,
+  price: Value,
+  previous?: Span,
+  next?: Span,
+): 'known' | 'presumed' | null {
   const text = plainForm(written)
   const lead = text.slice(previous?.end ?? markerLength(text), price.start)
   const after = text.slice(price.end, next?.start)
   // 车1600饭2400: the words up to the next figure are its name.
   const rest = next && !CLAUSE_END.test(after) ? '' : after
   // A bound whose sentence goes on is mostly a rule: 奖品最高500元，超出不报.
-  if (price.amount.comparator === '<=' && /\p{L}/u.test(rest)) return false
-  if (NOT_SPENT.test(lead + after) || LIMIT.test(listedName(lead))) return false
-  return isCost(written, price) || isListedPrice(lead, text.slice(price.start, price.end), rest)
+  if (price.amount.comparator === '<=' && /\p{L}/u.test(rest)) return null
+  if (NOT_SPENT.test(lead + after) || LIMIT.test(listedName(lead))) return null
+  if (isCost(written, price)) return 'known'
+  if (!isListedPrice(lead, text.slice(price.start, price.end), rest)) return null
+  if (isNamedCost(lead)) return 'known'
+  return bringsMoney(lead) ? null : 'presumed'
 }
 
 /** A budget line's sum is no cost of its own if it has no name, or is one of several that it does not count. */
@@ -187,21 +202,32 @@ export type RowSum = LineSum & { isWorked: boolean }
 export const rowSums = memoizeWeak((block: LiveBlock): RowSum[] => {
   // A task that she makes a goal keeps its cost.
   const row = block.kind === 'monthlyItem' && lineRowOf(block) ? 'task' : lineRowOf(block)
-  const prices = pricesIn(block.text, block.kind === 'goal' && row !== 'task')
+  const isBudgetLine = row === 'cost' || row === 'income'
+  const prices = pricesIn(block.text, block.kind === 'goal' && row !== 'task', isBudgetLine)
   const text = plainForm(block.text)
   const found = sumsOf(block, prices)
-  const isBudgetLine = row === 'cost' || row === 'income'
   for (const [at, one] of found.entries()) {
     const price = prices[at]
     if (price === undefined || (price.isLabelled && !isBudgetLine)) continue
     const clause = clauseOf(text, price, prices[at - 1], prices[at + 1])
     one.shape = shapeOf(one.shape, price, clause, isBudgetLine)
+    // 一人50，140人，7000: the result of the working before it.
+    const last = prices[at - 1]
+    if (
+      one.shape === 'plain' &&
+      last?.isWorked &&
+      !price.isWorked &&
+      last.amount.value === price.amount.value
+    )
+      one.shape = 'part'
     const isPrice = one.shape === 'plain' || one.shape === 'rate'
     if (row === 'task' && isPrice && !isTaskPrice(block.text, price, prices[at - 1], prices[at + 1]))
       one.shape = 'unclear'
     if (row === 'cost' && isPrice) one.shape = shapeOfCost(block.text, one, price, prices[at - 1])
     const isBare = row === 'cost' && one.shape === 'plain' && !price.isWorked && !isChosenRow(block)
-    if (isBare && !isBudgetCost(block.text, price, prices[at - 1], prices[at + 1])) one.shape = 'unclear'
+    const cost = isBare ? budgetCostOf(block.text, price, prices[at - 1], prices[at + 1]) : 'known'
+    if (cost === null) one.shape = 'unclear'
+    if (cost === 'presumed') one.isPresumed = true
     // 为会员投保，保费合计900元 may add up only its own work.
     if (row === 'cost' && one.shape === 'subtotal' && at === 0 && /[，,]|(?: \S+){5}/u.test(one.sum.title))
       one.shape = 'unclear'

@@ -4,7 +4,7 @@ import type { LiveBlock } from '../text/struck.ts'
 import { plainForm } from '../values/numbers.ts'
 import type { Value } from '../values/working.ts'
 import { type LineSum, sumsOf, valuesOf } from './lineSums.ts'
-import { clauseOf, isBudgetCost, LIMIT, NAMES_INCOME } from './rowSums.ts'
+import { budgetCostOf, clauseOf, LIMIT, NAMES_INCOME } from './rowSums.ts'
 
 /** For each value, whether its clause or its own words call it a limit or an income. */
 function otherMoneyIn(written: string, values: readonly Value[]): boolean[] {
@@ -25,7 +25,9 @@ export const sentenceSums = memoizeWeak((block: LiveBlock): LineSum[] => {
   for (const [at, one] of found.entries()) {
     const value = values[at]
     if (value === undefined || one.shape !== 'plain' || one.isLabelled) continue
-    if (isOther[at] || !isBudgetCost(block.text, value, values[at - 1], values[at + 1])) one.shape = 'unclear'
+    const cost = isOther[at] ? null : budgetCostOf(block.text, value, values[at - 1], values[at + 1])
+    if (cost === null) one.shape = 'unclear'
+    if (cost === 'presumed') one.isPresumed = true
   }
   return found
 })

@@ -32,7 +32,7 @@ function agrees({ amount }: SumAccount, parts: readonly SumAccount[]): boolean {
   return parts.length > 0 && (amount.comparator === '<=' ? difference <= 0 : Math.abs(difference) <= slack)
 }
 
-function leaveOut(account: SumAccount, reason: string): void {
+export function leaveOut(account: SumAccount, reason: string): void {
   account.role = 'leftOut'
   account.reason = reason
 }
@@ -143,7 +143,7 @@ function partsOf(
 }
 
 const isCounted = ({ role }: SumAccount): boolean => role === 'counted'
-const isCost = (one: SumAccount): boolean => isCounted(one) && one.entries.length === 0
+export const isCost = (one: SumAccount): boolean => isCounted(one) && one.entries.length === 0
 /** A cost that a member said repeats a row's budget is still a part of its list's total. */
 const isListed = (one: SumAccount): boolean =>
   isCounted(one) || (one.role === 'subtotal' && one.isDecided && one.found.shape === 'plain')
@@ -218,6 +218,11 @@ export function checkTotals(scope: readonly SumAccount[], all: readonly SumAccou
   }
 }
 
+export function hasAgreeingTotal(scope: readonly SumAccount[]): boolean {
+  const costs = scope.filter(isCost)
+  return scope.some((one) => isTotal(one) && agrees(one, costs))
+}
+
 /**
  * Leaves out what the list's own arithmetic puts in doubt: a last line that equals all those above it, the lines below
  * a total of those above, and several totals of which none covers the rest.
@@ -230,7 +235,7 @@ export function doubtByTotals(scope: readonly SumAccount[]): void {
       one.found.shape === 'total' && (one.role === 'subtotal' || (one.isDecided && one.role !== 'counted')),
   )
   const [first, last] = [costs[0], costs.at(-1)]
-  if (!first || !last || scope.some((one) => isTotal(one) && agrees(one, costs))) return
+  if (!first || !last || hasAgreeingTotal(scope)) return
   const [total, second] = totals
   const isUnnumbered = !/[1一a][^ ]*$/u.test(last.found.style) && last.line.blocks[0]?.kind !== 'listItem'
   if (second) for (const one of totals) if (!one.parts && !one.isDecided) leaveOut(one, 'overall')
