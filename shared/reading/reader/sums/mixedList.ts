@@ -5,7 +5,7 @@ import { plainForm } from '../values/numbers.ts'
 import { namesSpending } from './lines.ts'
 import type { SumAccount } from './proposals.ts'
 import { LIMIT } from './rowSums.ts'
-import { hasAgreeingTotal, isCost, leaveOut } from './totals.ts'
+import { hasAgreeingTotal, isOwnCost, leaveOut } from './totals.ts'
 
 /** Only the line's words count, so that answering for one sum puts no other in doubt. */
 function mayComeIn({ found: { shape }, line: { row, section, blocks } }: SumAccount): boolean {
@@ -18,7 +18,7 @@ function mayComeIn({ found: { shape }, line: { row, section, blocks } }: SumAcco
 
 /** Such a list counts only what is known to be a cost, unless its own total bears out the rest. */
 export function doubtMixedList(scope: readonly SumAccount[]): void {
-  const presumed = scope.filter((one) => one.found.isPresumed && isCost(one) && !one.isDecided)
+  const presumed = scope.filter((one) => one.found.isPresumed && isOwnCost(one) && !one.isDecided)
   if (presumed.length === 0 || !scope.some(mayComeIn)) return
   // The income may have a label of its own.
   if (scope.some(({ line }) => line.topic === 'income') || hasAgreeingTotal(scope)) return

@@ -143,7 +143,7 @@ function partsOf(
 }
 
 const isCounted = ({ role }: SumAccount): boolean => role === 'counted'
-export const isCost = (one: SumAccount): boolean => isCounted(one) && one.entries.length === 0
+export const isOwnCost = (one: SumAccount): boolean => isCounted(one) && one.entries.length === 0
 /** A cost that a member said repeats a row's budget is still a part of its list's total. */
 const isListed = (one: SumAccount): boolean =>
   isCounted(one) || (one.role === 'subtotal' && one.isDecided && one.found.shape === 'plain')
@@ -219,7 +219,7 @@ export function checkTotals(scope: readonly SumAccount[], all: readonly SumAccou
 }
 
 export function hasAgreeingTotal(scope: readonly SumAccount[]): boolean {
-  const costs = scope.filter(isCost)
+  const costs = scope.filter(isOwnCost)
   return scope.some((one) => isTotal(one) && agrees(one, costs))
 }
 
@@ -228,7 +228,7 @@ export function hasAgreeingTotal(scope: readonly SumAccount[]): boolean {
  * a total of those above, and several totals of which none covers the rest.
  */
 export function doubtByTotals(scope: readonly SumAccount[]): void {
-  const costs = scope.filter(isCost)
+  const costs = scope.filter(isOwnCost)
   // An answer about a total does not decide the lines around it.
   const totals = scope.filter(
     (one) =>
@@ -241,7 +241,7 @@ export function doubtByTotals(scope: readonly SumAccount[]): void {
   if (second) for (const one of totals) if (!one.parts && !one.isDecided) leaveOut(one, 'overall')
   if (total && !second && scope.indexOf(first) < scope.indexOf(total))
     for (const one of scope.slice(scope.indexOf(total)))
-      if (isCost(one) && !one.isDecided) leaveOut(one, 'unclear')
+      if (isOwnCost(one) && !one.isDecided) leaveOut(one, 'unclear')
   if (
     !total &&
     costs.length > 2 &&
@@ -301,7 +301,7 @@ function coversOthers(one: SumAccount, others: readonly SumAccount[]): boolean {
 
 /** A sentence among the costs may be about all of them. It is left for the author, because adding it would double the total. */
 export function doubtOverall(scope: readonly SumAccount[]): void {
-  const costs = scope.filter(isCost)
+  const costs = scope.filter(isOwnCost)
   const isOverall = (one: SumAccount): boolean =>
     namesNoPurpose(one) ||
     (one === costs[0] && coversOthers(one, costs.slice(1))) ||
@@ -313,7 +313,7 @@ export function doubtOverall(scope: readonly SumAccount[]): void {
 
 /** The sentences around a table of costs mostly repeat or explain its figures. */
 export function doubtProseBesideRows(scope: readonly SumAccount[]): void {
-  const costs = scope.filter(isCost)
+  const costs = scope.filter(isOwnCost)
   if (!costs.some(({ line }) => line.isRow)) return
   for (const one of costs) if (!one.line.isRow && !one.isDecided) leaveOut(one, 'unclear')
 }
@@ -328,7 +328,7 @@ const isOffered = ({ role, reason, found, line, isDecided }: SumAccount): boolea
 /** Without a sentence that states the budget, the 合计 of the budget section is that, if there is only one candidate. */
 export function promoteGrandTotal(accounts: readonly SumAccount[]): void {
   if (accounts.some(({ role }) => role === 'stated')) return
-  const costs = accounts.filter(isCost)
+  const costs = accounts.filter(isOwnCost)
   const mayBeGrand = (one: SumAccount): boolean =>
     one.found.shape === 'total'
       ? one.line.topic === 'budget' || (one.line.isRow && agrees(one, costs))
