@@ -200,9 +200,6 @@ describe('[R22] a task whose fields are set apart', () => {
 
   test('the fund that pays for it is no income', () =>
     expect(moneyOf(imported('4月¶茶话会，所需900元从行政补助中列支')).income).toEqual([]))
-
-  test('a column headed 谁 has the owners', () =>
-    expect(imported('事项\t月份\t谁来办\n植树\t3月\t王芳').plan.monthly[0]?.owners).toEqual(['王芳']))
 })
 
 describe('[R22] the lines of a budget', () => {

@@ -77,7 +77,7 @@ const ROLE_PATTERNS: readonly [ColumnRole, RegExp][] = [
   ['owner', withFlags('i', pattern`^${AGENT_NAMES}$`)],
   ['task', withFlags('i', TASK_NAMES)],
   ['goal', /目标|指标|targets?|goals?|objectives?/iu],
-  ['owner', /谁|负责|责任|牵头|承办|主办|owners?|persons?|people|responsible|roles?|lead|who|chair/iu],
+  ['owner', /负责|责任|牵头|承办|主办|owners?|persons?|people|responsible|roles?|lead|who|chair/iu],
   // A typed row does not know its header's unit; the table model does, and removes it before asking.
   ['amount', /^(?!.*(?:[万千]元|来源|渠道|科目)).*(?:经费|预算|金额|费用|budget|cost|amount|^\p{Sc}$)/iu],
 ]
