@@ -106,7 +106,7 @@ const sumIn = (cells: string[] = []): number | undefined =>
     .flatMap((cell) => (/^£?[\d,]{3,}$/u.test(cell) ? Number(cell.replaceAll(/\D/gu, '')) : []))[0]
 
 test.each(JOURNEYS)(
-  '[variant %$] in $locale, a plan that was shared out in the table is adopted in its own words, with the table as its annex',
+  '[soak] in $locale, a plan that was shared out in the table is adopted in its own words, with the table as its annex',
   async ({ locale, text, rows, replaced, eligible }) => {
     const desk = await visit(chair, '/', { locale })
     await desk.importDialog.importInAnyLanguage(text)

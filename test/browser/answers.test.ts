@@ -148,7 +148,7 @@ async function retype(device: PlanPage, edits: readonly Edit[]): Promise<void> {
 }
 
 test.each(JOURNEYS)(
-  '[variant %$] in $locale, a misread plan is put right from the text, and stays right while colleagues reword it',
+  '[soak] in $locale, a misread plan is put right from the text, and stays right while colleagues reword it',
   async ({ locale, text, labels, misread, online, offline, titles }) => {
     const desk = await visit(chair, '/', { locale })
     await desk.importDialog.importInAnyLanguage(text)

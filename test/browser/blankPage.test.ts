@@ -27,7 +27,7 @@ const wordsOf = (lines: string[]) =>
     .replace(/[\s-]/gu, '')
 
 test.each(TYPED_PLANS)(
-  '[variant %$][T11] a plan that is typed in $language needs no correction, and its Word file has every line',
+  '[soak][T11] a plan that is typed in $language needs no correction, and its Word file has every line',
   async ({ language, lines, sections, goals, items, costs, total }) => {
     const { screen, title, remark } = DEVICES[language]
     const sentence = lines[2] ?? ''

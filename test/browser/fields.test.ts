@@ -68,7 +68,7 @@ const LANGUAGES = [
 const MONTHS = [3, 4, 4, 6, 9, 12]
 
 test.each(LANGUAGES)(
-  '[variant %$] a plan is written from nothing in $locale, and its data, calendar, workbook and Word file hold what was entered',
+  '[soak] a plan is written from nothing in $locale, and its data, calendar, workbook and Word file hold what was entered',
   async ({ locale, screen, title, goals, tasks, weekly, addTo, currency, printed }) => {
     const id = await chair.createPlan(title)
     const author = await open(chair, id, { ...screen, locale })

@@ -9,7 +9,7 @@ import { imageWidths } from '../pages/controls.ts'
 
 const { chair, member, open } = await fullStack()
 
-test('on a phone, a photo picked offline survives a restart, is unsaved until uploaded, and reaches the ballot', async () => {
+test('[soak] on a phone, a photo picked offline survives a restart, is unsaved until uploaded, and reaches the ballot', async () => {
   const id = await chair.createPlan(SCHOOL_YEAR)
   const phone = await open(chair, id, PHONE)
   await phone.goOffline()

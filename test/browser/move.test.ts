@@ -14,7 +14,7 @@ import { MovePages } from '../pages/move.ts'
 
 const { chair: sharedChair, member: sharedMember, newDevice, open, visit } = await fullStack()
 
-test('[O10] the office moves to another server, and a member arrives by herself with her unsynced edits', async () => {
+test('[soak][O10] the office moves to another server, and a member arrives by herself with her unsynced edits', async () => {
   const office = await startOffice('office.test')
   const chair = await foundCommittee(office)
   const member = await chair.bring('member', '李老师')

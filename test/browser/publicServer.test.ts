@@ -7,7 +7,7 @@ const { newDevice } = await fullStack()
 
 const ICP = '京ICP备12345678号-1 <b>'
 
-test('a filed server shows visitors its ICP number, and offers its chair a copy of the data', async () => {
+test('[soak] a filed server shows visitors its ICP number, and offers its chair a copy of the data', async () => {
   const { server, chair } = await startTestServer({ GONGNI_ICP: ICP, GONGNI_BACKUP_KEEP: '1' })
   onTestFinished(() => server.remove())
   const { token } = await chair.invite('member', await chair.createPlan('一、工作目标'))

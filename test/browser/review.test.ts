@@ -48,7 +48,7 @@ async function adoptAndReport(device: Device, isPhone = false): Promise<void> {
     expect(report).toMatch(new RegExp(`${text}.{0,20}不采纳\\s*${quote}照旧`, 'su'))
 }
 
-test('the chair reads twelve comments beside their passages by scrolling, answers them by keyboard, and adopts', async () => {
+test('[soak] the chair reads twelve comments beside their passages by scrolling, answers them by keyboard, and adopts', async () => {
   const desk = await open(chair, await chair.createPlan(SCHOOL_YEAR), { width: 1366, height: 768 })
   const { beside, comments } = desk
   await consult(desk)

@@ -103,7 +103,7 @@ const unnumbered = (heading: string): string => heading.replace(/^.、/u, '')
 const keys = (...all: string[]): Step[] => all.map((key) => ({ key }))
 
 test.each(JOURNEYS)(
-  '[variant %$][T2][T11] in $locale, a revised plan needs no repair before it goes to Word',
+  '[soak][T2][T11] in $locale, a revised plan needs no repair before it goes to Word',
   async ({
     locale,
     style,

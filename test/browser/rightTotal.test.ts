@@ -27,7 +27,7 @@ const PLAN = `青石机械厂工会2027年职工越野跑方案
 /** 2159.5, and 200 more for the ground, 37.5 more for the insurance and 60 less for the food. */
 const TOTAL = /总计：2337(?:\.0)?元/u
 
-test('costs with workings that three members change apart are adopted with the right total', async () => {
+test('[soak] costs with workings that three members change apart are adopted with the right total', async () => {
   const desk = await visit(chair, '/')
   await desk.importDialog.importFile('方案.txt', Buffer.from(PLAN))
   const { id } = await desk.ready()

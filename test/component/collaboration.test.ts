@@ -33,7 +33,7 @@ test('[P4][T8] two members type in the same paragraph and in the same goal at on
   expect(lines.find((line) => line.includes('慰问困难教职工'))).toMatch(/^klmnopqrst慰问.*ABCDEFGHIJ$/u)
 })
 
-test('[T8] the cursor stays where it was clicked while a colleague types without pause', async () => {
+test('[soak][T8] the cursor stays where it was clicked while a colleague types without pause', async () => {
   const [a, b] = await mountTwo(SCHOOL_YEAR)
   await a.editor.clickEnd('迎新年联欢会')
   const targets = Array.from({ length: sampled(2, 12) }, () => [

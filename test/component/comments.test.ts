@@ -105,7 +105,7 @@ test('[J7] a comment leaves equal words alone, follows a real paste, and its wor
 const markedTasks = ({ editor }: MountedPlan) =>
   editor.items().evaluateAll((all) => all.map((one) => one.querySelectorAll('.comment-mark').length))
 
-test('[J7] of two equal lines, a comment goes with the one that is cut and pasted, also for a colleague', async () => {
+test('[soak][J7] of two equal lines, a comment goes with the one that is cut and pasted, also for a colleague', async () => {
   const plan = await mount(
     '工会工作计划\n一、月度安排\n三月份\n1、植树。\n2、读书会。\n七月份\n1、高温慰问。',
   )
@@ -140,7 +140,7 @@ test('[J7] a comment on a name goes with it when it is cut and pasted into anoth
   await expect.poll(() => markedTasks(plan)).toEqual([0, 1, 0])
 })
 
-test('[J7] a comment stays when its words are reworded, split off and pasted, and when its month is retyped', async () => {
+test('[soak][J7] a comment stays when its words are reworded, split off and pasted, and when its month is retyped', async () => {
   const plan = await mount(
     'Plan 2027\nNotes\nWe listen. We hold a spring walk.\nWe decide together.\nMarch:\n1. Quiz night\n2. Book sale',
   )
@@ -295,7 +295,7 @@ test('a suggestion accepted by two members, one offline, applies once, and its a
   await expect.poll(() => author.button('查看修改').count()).toBe(0)
 })
 
-test('a card shows what is in a suggestion’s way, and it can be accepted all the same or declined', async () => {
+test('[soak] a card shows what is in a suggestion’s way, and it can be accepted all the same or declined', async () => {
   const chair = await mount(PLAN)
   const { comments, editor } = chair
   await comments.open()

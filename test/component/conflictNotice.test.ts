@@ -22,31 +22,34 @@ const isInView = (target: Locator): Promise<boolean> =>
 test.each([
   ['a desktop', {}],
   ['a phone', PHONE],
-])('on %s, the notice of a conflict is in view and leads to its row or its words', async (_, screen) => {
-  const chair = await mount(docOfFile(PLAN))
-  const member = await chair.openAs('member', screen)
-  const { table, conflicts, editor } = member
-  const [row, notice] = [table.row('健康体检'), conflicts.summary('需要确认')]
-  for (const one of [chair, member]) await one.table.openTab()
-  await member.tab.setOffline(true)
-  await row.set('budget', '8000')
-  await chair.table.row('健康体检').set('budget', '7000')
-  await chair.status('saved').waitFor()
-  await table.row('第30车间').root.scrollIntoViewIfNeeded()
-  await member.tab.setOffline(false)
+])(
+  '[variant %$] on %s, the notice of a conflict is in view and leads to its row or its words',
+  async (_, screen) => {
+    const chair = await mount(docOfFile(PLAN))
+    const member = await chair.openAs('member', screen)
+    const { table, conflicts, editor } = member
+    const [row, notice] = [table.row('健康体检'), conflicts.summary('需要确认')]
+    for (const one of [chair, member]) await one.table.openTab()
+    await member.tab.setOffline(true)
+    await row.set('budget', '8000')
+    await chair.table.row('健康体检').set('budget', '7000')
+    await chair.status('saved').waitFor()
+    await table.row('第30车间').root.scrollIntoViewIfNeeded()
+    await member.tab.setOffline(false)
 
-  await expect.poll(() => isInView(notice)).toBe(true)
-  expect(await isInView(row.root)).toBe(false)
-  await notice.click()
-  await conflicts.card('8000元').click('在任务表中查看')
-  await expect.poll(() => table.focused()).toBe('组织健康体检 title')
-  await expect.poll(() => isInView(row.cell('budget'))).toBe(true)
+    await expect.poll(() => isInView(notice)).toBe(true)
+    expect(await isInView(row.root)).toBe(false)
+    await notice.click()
+    await conflicts.card('8000元').click('在任务表中查看')
+    await expect.poll(() => table.focused()).toBe('组织健康体检 title')
+    await expect.poll(() => isInView(row.cell('budget'))).toBe(true)
 
-  await table.showText()
-  await editor.root.getByText('第30车间').scrollIntoViewIfNeeded()
-  await expect.poll(() => isInView(notice)).toBe(true)
-  expect(await isInView(conflicts.markers)).toBe(false)
-  await notice.click()
-  await conflicts.card('8000元').click('在正文中查看')
-  await expect.poll(() => isInView(conflicts.markers)).toBe(true)
-})
+    await table.showText()
+    await editor.root.getByText('第30车间').scrollIntoViewIfNeeded()
+    await expect.poll(() => isInView(notice)).toBe(true)
+    expect(await isInView(conflicts.markers)).toBe(false)
+    await notice.click()
+    await conflicts.card('8000元').click('在正文中查看')
+    await expect.poll(() => isInView(conflicts.markers)).toBe(true)
+  },
+)

@@ -24,7 +24,7 @@ test('[L12] an entry’s form reopens with its words, and Esc discards them', as
   expect([await form.input('owners').inputValue(), await note.lines()]).toEqual(['', []])
 })
 
-test('[L12] a cell that a colleague has changed since opens with her value, and the words stay offered', async () => {
+test('[soak][L12] a cell that a colleague has changed since opens with her value, and the words stay offered', async () => {
   const plan = await mountTable(TABLE_PLAN, PHONE)
   const note = new DraftsNote(plan.page)
   await plan.table.row('春节送温暖').cell('budget').tap()
@@ -45,7 +45,7 @@ test('[L12] a cell that a colleague has changed since opens with her value, and 
   await note.root.waitFor({ state: 'detached' })
 })
 
-test('[L12] the words of a deleted entry and of a new row are offered, and the new row reopens', async () => {
+test('[soak][L12] the words of a deleted entry and of a new row are offered, and the new row reopens', async () => {
   const plan = await mountTable()
   const note = new DraftsNote(plan.page)
   await plan.table.row('春游').edit('budget')

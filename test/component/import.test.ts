@@ -23,7 +23,7 @@ test('imported text is structured, reaches a colleague, and is undone in one ste
   await expect.poll(() => b.editor.content()).toBe('')
 })
 
-test('a .doc lists what it loses, and a workbook keeps the chosen columns while it is edited', async () => {
+test('[soak] a .doc lists what it loses, and a workbook keeps the chosen columns while it is edited', async () => {
   const plan = await mountPath('/')
   const { editor, importDialog: dialog } = plan
   await dialog.open()
@@ -82,7 +82,7 @@ test('[soak] columns can be chosen for one of several plans', async () => {
   await dialog.text('已选 1 份').waitFor()
 })
 
-test('a JSON export imports as a new plan, and into the same plan with new block ids', async () => {
+test('[soak] a JSON export imports as a new plan, and into the same plan with new block ids', async () => {
   const plan = await mountPath('/')
   const { editor, importDialog: dialog } = plan
   const json = Buffer.from(writeJson(docOfNodes(FORMATTED_PLAN)).text)

@@ -140,7 +140,7 @@ test('[T3][T14] a new plugin keeps the document, the outline centres a distant s
   expect(await lazyChunks()).toBe(0)
 })
 
-test('[T14] far lines are decorated for printing, and only for that', async () => {
+test('[soak][T14] far lines are decorated for printing, and only for that', async () => {
   const tasks = Array.from({ length: 400 }, (_, at) => `${at + 1}、走访第${at + 1}分会`)
   const plan = await mount(['云岭小学工会2027年工作计划', '一、每月安排', '三月份：', ...tasks].join('\n'))
   const { page, editor } = plan
@@ -210,7 +210,7 @@ test('[soak] a reader finds text that is out of view, and cannot replace it', as
   await expect.poll(() => findBar.position()).toBe('无结果')
 })
 
-test('replacing all matches is one undo step', async () => {
+test('[soak] replacing all matches is one undo step', async () => {
   const plan = await mount(SEARCHED)
   const { editor, findBar } = plan
   await plan.press('ControlOrMeta+h')

@@ -6,7 +6,7 @@ import { createSummary } from '../harness/createSummary.ts'
 import { YEAR_PLAN } from '../harness/progress.ts'
 import { backend, mountPath, PHONE } from './harness/mount.ts'
 
-test('[V9][V11] the chair confirms an unlikely date, corrects a tally that then fails, and starts a new draft', async () => {
+test('[soak][V9][V11] the chair confirms an unlikely date, corrects a tally that then fails, and starts a new draft', async () => {
   const id = await backend().createPlan(YEAR_PLAN)
   await adopt(await backend().user('chair'), id)
   const plan = await mountPath(`/plan/${id}`)

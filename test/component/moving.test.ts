@@ -25,7 +25,7 @@ test('[O10] during a move, a ballot does not promise to be sent', async () => {
   expect(await plan.adoption.outboxNote.innerText()).toContain(NO_MORE_EDITS)
 })
 
-test('[O10] during a move, nor does the form that starts a vote', async () => {
+test('[soak][O10] during a move, nor does the form that starts a vote', async () => {
   const plan = await mount(YEAR_PLAN)
   await moveUnder(plan.page)
   await plan.adoption.openRecordForm()
@@ -33,7 +33,7 @@ test('[O10] during a move, nor does the form that starts a vote', async () => {
   expect(await plan.adoption.form.text('联网后自动').count()).toBe(0)
 })
 
-test('[O10] during a move, a progress report waits for a recovery file', async () => {
+test('[soak][O10] during a move, a progress report waits for a recovery file', async () => {
   const id = await backend().createPlan(YEAR_PLAN.replace('2026', '2024'))
   await adopt(await backend().user('chair'), id)
   const { progress, page } = await mountPath(`/plan/${id}/progress`)

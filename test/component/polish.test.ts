@@ -8,7 +8,7 @@ import { mountPlan } from './harness/setup.ts'
 const SOURCE =
   '工会工作计划\n一、指导思想\n团结全体教职工。\n二、职工关爱\n走访困难职工12户，由王敏负责，做好记录。\n办好职工书屋，方便大家借阅。'
 
-test('a section is copied without the clipboard API and pasted back; a colleague’s 全部采纳 skips the changed facts', async () => {
+test('[soak] a section is copied without the clipboard API and pasted back; a colleague’s 全部采纳 skips the changed facts', async () => {
   const id = await backend().createPlan(SOURCE)
   const chair = await mountPlan(id)
   const { polish, page } = chair

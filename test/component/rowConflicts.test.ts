@@ -109,7 +109,7 @@ test('a card about what a line is says so, and what each member made of it', asy
   expect(await card.root.innerText()).toMatch(/类别：目标.*不在任务表中/su)
 })
 
-test('a card shows the present figure once another choice has changed it, and Keep keeps that', async () => {
+test('[soak] a card shows the present figure once another choice has changed it, and Keep keeps that', async () => {
   const chair = await mount(docOfFile(PLAN))
   const others = [await chair.openAs('member'), await chair.openAs('member', PHONE)]
   for (const { table } of [chair, ...others]) await table.openTab()
@@ -168,7 +168,7 @@ test('a deletion against an edit names the deleted row and not its neighbour, th
     .toContain('4月组织春季健步走，7月开展高温慰问（经费：900元）。')
 })
 
-test('a deleted row’s card strikes out only its own clause, whoever deleted it', async () => {
+test('[soak] a deleted row’s card strikes out only its own clause, whoever deleted it', async () => {
   const { cards } = await editApart(
     async (table) => {
       await table.row('书屋').set('owners', '赵敏')
@@ -192,7 +192,7 @@ test('a deleted row’s card strikes out only its own clause, whoever deleted it
       .toBe(clause)
 })
 
-test('a sum that one member dismissed and the other counted is one card, which names the sum', async () => {
+test('[soak] a sum that one member dismissed and the other counted is one card, which names the sum', async () => {
   const { chair, cards } = await editApart(
     (table) => table.decideInText('上级补助', '不计入'),
     (table) => table.decideInText('上级补助', '支出 5,000元'),

@@ -151,7 +151,7 @@ test('two changes of costs made apart both count, and the 合计 follows them', 
 })
 
 test.each(layouts)(
-  '[variant %$][W15] a restored version has its own rows and decisions, and takes new commands (%s)',
+  '[soak][W15] a restored version has its own rows and decisions, and takes new commands (%s)',
   async (layout) => {
     const [plan, colleague] = await mountBoth(layout)
     const { table, history } = plan

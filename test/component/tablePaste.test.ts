@@ -241,7 +241,7 @@ test('the workbook of a compact annex is in its order, and its short titles stil
   await expectLines(plan, before, { '800元': '850元' })
 })
 
-test('what a colleague does before the paste or during its preview misdirects nothing', async () => {
+test('[soak] what a colleague does before the paste or during its preview misdirects nothing', async () => {
   const plan = await mountTable(PLAN)
   const { table, editor } = plan
   const preview = table.pastePreview

@@ -172,7 +172,7 @@ test('a meeting without a quorum returns the plan to draft, and its minutes say 
   )
 })
 
-test('a withdrawn round shows its reason; the next keeps its rule and teller, who confirms the count', async () => {
+test('[soak] a withdrawn round shows its reason; the next keeps its rule and teller, who confirms the count', async () => {
   const plan = await mountCommittee()
   const { adoption } = plan
   const { form } = adoption

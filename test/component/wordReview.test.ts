@@ -16,7 +16,7 @@ async function chooseFile({ importDialog }: MountedPlan, bytes: Uint8Array): Pro
   await importDialog.chooseFile({ name: '校长意见.docx', buffer: Buffer.from(bytes) })
 }
 
-test('the home page takes a reviewed file to its plan, where a colleague accepts a new item', async () => {
+test('[soak] the home page takes a reviewed file to its plan, where a colleague accepts a new item', async () => {
   const phone = await mountPath('/', NARROW)
   await chooseFile(phone, REVIEWED)
   await phone.shows('找不到原计划')

@@ -281,7 +281,7 @@ class Script {
 
 scenario({
   title: `R19 an answer stays with its line through ${EDITS} edits, moves and merges`,
-  test: 15,
+  test: 5,
   soak: 1_000,
   run: (seed) => {
     const script = new Script(seed)

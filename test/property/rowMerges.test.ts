@@ -19,8 +19,8 @@ const MAX_SHARE: Record<Counted, number> = {
 }
 
 const SCENARIOS: [Mode, title: string, cases: number][] = [
-  ['pair', 'each field of two members’ table edits reaches its own row, or is one conflict', 90],
-  ['triple', 'so does each of three members’', 27],
+  ['pair', 'each field of two members’ table edits reaches its own row, or is one conflict', 40],
+  ['triple', 'so does each of three members’', 12],
   ['late', 'a suggestion that is accepted late gives the right rows, or is refused', 27],
 ]
 

@@ -49,9 +49,9 @@ const isInTheWay = (outcome: string): boolean => outcome !== 'applied' && outcom
 
 for (const [name, source, test] of [
   ['the quick form', quickForm, 4],
-  ['建议模式', SOURCES.建议模式, 10],
+  ['建议模式', SOURCES.建议模式, 5],
   ['a Word review', SOURCES.Word, 4],
-  ['a pasted part', SOURCES.paste, 6],
+  ['a pasted part', SOURCES.paste, 3],
 ] as const)
   property({
     regressions: [1045, 1152, 1636, 20013, 20073, 20166, 20277, 30016, 30274, 30468, 20261213, 20261309],

@@ -95,7 +95,7 @@ test('[O10] a copy that may lack saved words is refused with the remedy', async 
   expect(readFileSync(databaseFile(join(parent, 'data'))).equals(before)).toBe(true)
 })
 
-test('[O10] a move can be called off after the copy and made again, until somebody has written at the new address', async () => {
+test('[soak][O10] a move can be called off after the copy and made again, until somebody has written at the new address', async () => {
   const { office, home, member, plan, declare, callOff, prepare } = await setUp()
   const move = async (): Promise<string> => {
     await declare()
@@ -125,7 +125,7 @@ test('[O10] a move can be called off after the copy and made again, until somebo
   expect(await textFor(there, plan)).toMatch(/取消后写的.*在家写的/u)
 })
 
-test('[O10] each arrival has an epoch of its own, so browsers set aside what they wrote in an abandoned move', async () => {
+test('[soak][O10] each arrival has an epoch of its own, so browsers set aside what they wrote in an abandoned move', async () => {
   const { office, home, declare, callOff, url } = await setUp()
   const arrive = async (): Promise<string> => {
     await declare()

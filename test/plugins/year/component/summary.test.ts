@@ -14,7 +14,7 @@ const ANSWER = `好的，总结如下：
 活动形式还比较单一。
 青禾中学工会`
 
-test('an assistant’s answer is shown beside the reports, and so are later reports; nothing is rewritten', async () => {
+test('[soak] an assistant’s answer is shown beside the reports, and so are later reports; nothing is rewritten', async () => {
   const plan = await backend().createPlan(THEMED_PLAN.replaceAll('2026', '2024'))
   const chair = await backend().user('chair')
   await adopt(chair, plan)

@@ -165,7 +165,7 @@ test('a goal’s first report asks how it counts, and has no sentence unless one
   await expect.poll(() => progress.field('有多少单位做到').count()).toBe(0)
 })
 
-test('a member renames, re-times, merges, hides and adds rows, and says how a goal counts', async () => {
+test('[soak] a member renames, re-times, merges, hides and adds rows, and says how a goal counts', async () => {
   const { progress, year } = await openYear()
   const { form } = progress
   await progress.pickFromRowMenu('体检', '改名')

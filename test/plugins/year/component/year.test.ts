@@ -69,7 +69,7 @@ test('on a phone, a member reports from the year view and filters it to their ow
   await year.shows('没有找到由您负责的工作')
 })
 
-test('1,000 items print on one page that counts what it omits, and 100 print in full', async () => {
+test('[soak] 1,000 items print on one page that counts what it omits, and 100 print in full', async () => {
   const id = await backend().createPlan(crowdedYear(1000))
   const { year, page } = await mountPath(`/plan/${id}/year`, { ...NARROW, role: 'member' })
   await year.mineFilter.waitFor()
