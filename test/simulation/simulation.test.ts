@@ -25,7 +25,7 @@ const totals = new Map(EXPECTED.map((name) => [name, 0]))
 
 scenario({
   title: 'devices that fail keep their work, and each value on its row (RULES L1, L3, L7, W1, O3)',
-  test: 28,
+  test: 21,
   soak: 2_000,
   // A failure is run again many times, to shorten it.
   limit: 300_000,

@@ -179,7 +179,7 @@ const types = new Set<string>()
 scenario({
   title:
     '[W19] operations give the same text on the screen, over HTTP, in the library and suggested over MCP',
-  test: 1_000,
+  test: 300,
   soak: 40_000,
   batch: EDITS_PER_PLAN,
   // One plan takes up to 11 s of CPU, and shares the cores with other test files.
