@@ -271,9 +271,9 @@ class Script {
   describe(): string {
     const { blocks, front } = blocksOfDoc(this.page.doc)
     const decisions = Object.values(front.decisions ?? {})
-    const lines = blocks.slice(this.words.head.length).map(({ id, kind, text, marks = [] }) => {
+    const lines = blocks.slice(this.words.head.length).map(({ id, kind, row, text, marks = [] }) => {
       const own = decisions.flatMap((one) => ('block' in one && one.block === id ? printDecision(one) : []))
-      return `${kind} ${text} [${own.join()}] ${marks.map(({ from, to }) => `${from}-${to}`).join()}`
+      return `${kind} ${row} ${text} [${own.join()}] ${marks.map(({ from, to }) => `${from}-${to}`).join()}`
     })
     return [...this.log, '', ...lines].join('\n')
   }

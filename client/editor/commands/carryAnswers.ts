@@ -11,6 +11,7 @@ import { carryAnswers, isAnswered, type Source } from '#shared/writing/decisions
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import { changedIds, newBlockId } from '../schema/ids.ts'
 import { bindingOf, undoManagerOf } from '../yjs/binding.ts'
+import { positionOf } from '../navigation/findBlock.ts'
 import { labelledTextOf, readerOf, typedBlock } from '../readings/typedPlan.ts'
 import { pluginExtension } from '../pluginExtension.ts'
 
@@ -63,8 +64,11 @@ export const CarryAnswers = pluginExtension('carryAnswers', (editor) => {
     removed = carried.removed.filter(({ text }, at) => at < MAX_REMOVED || text === carried.removed[0]?.text)
     const { change } = carried
     if (change === null) return
-    // A step's offsets are those of this text.
-    const steps = editor.state.doc === own[1].doc ? change.steps : []
+    // A mark's offsets are those of this text, and a later transaction may have renamed a block.
+    const isCurrent = editor.state.doc === own[1].doc
+    const steps = change.steps.filter(
+      (step) => isCurrent || (step.type === 'set' && positionOf(editor, step.block) !== null),
+    )
     undoManagerOf(editor.state)?.addToScope(doc.getMap(FRONT))
     doc.transact(() => applyToDoc(doc, { ...change, steps }, newBlockId), ySyncPluginKey)
   }

@@ -4,6 +4,7 @@ import { Fragment, type Node, type Schema } from '@tiptap/pm/model'
 import { TextSelection, type Transaction } from '@tiptap/pm/state'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { hasSignatureLayout } from '#shared/plan/blocks/layout.ts'
+import { chosenKindOf } from '#shared/plan/blocks/row.ts'
 import { isOwnTitle } from '#shared/reading/reader/lines.ts'
 import type { NewLine } from '#shared/reading/typing/parts.ts'
 import { reviseLines, type Revision } from '#shared/reading/typing/reviseLines.ts'
@@ -26,6 +27,7 @@ const idOf = (node: Node): BlockId => node.attrs['id'] as BlockId
 
 /** False once somebody else has written in the line, or she has chosen its kind or its line breaks. */
 function isStillNew(node: Node, line: TrackedLine): boolean {
+  if (chosenKindOf(node.attrs['row'])) return false
   if (line.state === 'read') return node.eq(line.node)
   if (line.state === 'returned' || line.state === 'edited') return false
   if (node.type !== line.node.type || node.type.name === NODES.heading) return false

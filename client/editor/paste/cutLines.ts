@@ -7,6 +7,7 @@ import type { Node } from '@tiptap/pm/model'
 import { type EditorState, Plugin, type PluginView, type Transaction } from '@tiptap/pm/state'
 import { ReplaceStep } from '@tiptap/pm/transform'
 import type { EditorView } from '@tiptap/pm/view'
+import { CHOSEN_ROWS, rowOfStyle } from '#shared/plan/blocks/row.ts'
 import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
@@ -21,9 +22,18 @@ import { changedRange } from '../yjs/changeMapping.ts'
 import { transferOf } from '../transferOf.ts'
 
 /** A block. `from` and `to` are those of its words. */
-type Line = { id: unknown; position: number; from: number; to: number; words: string; isCell: boolean }
+type Line = {
+  id: unknown
+  position: number
+  from: number
+  to: number
+  words: string
+  isCell: boolean
+  choice: CutLine['choice']
+}
 
-type Move = [line: Line, id: unknown]
+/** A line gets an id, and the kind that a member chose for the line of that id. */
+type Move = [line: Line, id: unknown, choice?: CutLine['choice']]
 
 /** The lines on the clipboard. Each plan has its own, so a paste into another plan finds none. */
 const cutIn = memoizeWeak((_doc: Y.Doc): { lines: readonly CutLine[] } => ({ lines: [] }))
@@ -59,6 +69,7 @@ function linesBetween(doc: Node, from: number, to: number): Line[] {
       to: own.reduce((end, { nodeSize }) => end + nodeSize, start - 2),
       words: own.map(wordsOf).join('\n').trim(),
       isCell: Boolean(node.type.spec['tableRole']),
+      choice: Object.values(CHOSEN_ROWS).find((one) => one === node.attrs['row']),
     })
     return isHolder
   })
@@ -73,11 +84,12 @@ function takenLines({ doc, selection: { from, to } }: EditorState, after: Node):
   const left = linesById(after)
   return linesBetween(doc, from, to)
     .filter((line) => line.id && line.words !== '' && from <= line.from && to >= line.to)
-    .map(({ id, words, isCell }) => ({
+    .map(({ id, words, isCell, choice }) => ({
       id: String(id),
       hash: shortHashOf(words),
       isCell,
       isVacated: left.has(id),
+      choice,
     }))
 }
 
@@ -110,7 +122,7 @@ function cutIds(
     if (cut === undefined) return []
     used.add(cut)
     cut.isVacated = false
-    return cut.id === line.id ? [] : [[line, cut.id]]
+    return cut.id === line.id && cut.choice === line.choice ? [] : [[line, cut.id, cut.choice]]
   })
 }
 
@@ -121,10 +133,10 @@ function pushedId(old: readonly Line[], changed: readonly Line[], moves: readonl
     new Map(changed.map(({ id, words }) => [id, words])),
     new Set(moves.map(([, id]) => id)),
   ]
-  for (const { id, words, isCell } of old) {
+  for (const { id, words, isCell, choice } of old) {
     if (words === '' || isCell || moved.has(id) || now.get(id)?.includes(words)) continue
     const line = changed.findLast((one) => !taken.has(one.id) && !one.isCell && one.words.endsWith(words))
-    if (line) return [[line, id]]
+    if (line) return [[line, id, choice]]
   }
   return []
 }
@@ -136,7 +148,9 @@ function withIds({ tr }: EditorState, moves: readonly Move[], holders: Map<unkno
   })
   const ids = new Map<unknown, unknown>()
   // A vacated block may be filled by the same paste, so the pasted lines come last.
-  for (const [line, id] of [...vacated, ...moves]) {
+  for (const [line, id, choice] of [...vacated, ...moves]) {
+    const styleRow = rowOfStyle(tr.doc.nodeAt(line.position)?.type.name ?? '')
+    if (styleRow && (choice ?? line.choice)) tr.setNodeAttribute(line.position, 'row', choice ?? styleRow)
     tr.setNodeAttribute(line.position, 'id', id)
     ids.set(line.id, id)
   }

@@ -12,6 +12,7 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { ATTRIBUTES, NODES } from '#shared/text/schema.ts'
 import { labelledTextOf } from '../readings/typedPlan.ts'
+import { chosenKindOf, rowOfStyle } from '#shared/plan/blocks/row.ts'
 import { isConvertible } from './lists.ts'
 import { stableNodeView } from './stableNodeView.ts'
 
@@ -137,9 +138,15 @@ export const SourceAttributes = Extension.create({
       if (!commands.splitBlock(options)(props)) return false
       if (dispatch === undefined || !parent.isTextblock) return true
       const { $from } = tr.selection
+      const above = $from.before() - (tr.doc.resolve($from.before()).nodeBefore?.nodeSize ?? 0)
+      // Her choice of kind stays with her words, and is not an empty line's.
+      for (const position of [above, $from.before()]) {
+        const line = tr.doc.nodeAt(position)
+        if (line?.childCount === 0 && chosenKindOf(line.attrs['row']))
+          tr.setNodeAttribute(position, 'row', rowOfStyle(line.type.name))
+      }
       if (parentOffset === 0) {
         // The new line above takes the page break with it.
-        const above = $from.before() - (tr.doc.resolve($from.before()).nodeBefore?.nodeSize ?? 0)
         if (parent.attrs['page'])
           tr.setNodeAttribute($from.before(), 'page', null).setNodeAttribute(
             above,

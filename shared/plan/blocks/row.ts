@@ -2,8 +2,19 @@
  * What a line was decided to be when it arrived. A block without this attribute is prose, or is older than it, and the
  * reader finds any number of rows in it. See docs/develop/reader.md#position-decides.
  */
-export const LINE_ROWS = ['goal', 'task', 'cost', 'income', 'none'] as const
+export const LINE_ROWS = ['goal', 'task', 'cost', 'income', 'none', 'chosenGoal', 'chosenTask'] as const
 export type LineRow = (typeof LINE_ROWS)[number]
+
+/** A member's choice outranks the line's style, whereas `goal` and `task` only say that the line is decided. */
+export const CHOSEN_ROWS = { goal: 'chosenGoal', item: 'chosenTask' } as const
+
+export const chosenKindOf = (row: unknown): 'goal' | 'item' | undefined =>
+  row === CHOSEN_ROWS.goal ? 'goal' : row === CHOSEN_ROWS.item ? 'item' : undefined
+
+const STYLE_ROWS: Readonly<Record<string, LineRow>> = { goal: 'goal', monthlyItem: 'task', paragraph: 'none' }
+
+/** What a decided line of this style is without a choice. Undefined for a style that has no such attribute. */
+export const rowOfStyle = (style: string): LineRow | undefined => STYLE_ROWS[style]
 
 /** The field of a block, from its stored attribute. */
 export function rowField(stored: unknown): { row?: LineRow } {

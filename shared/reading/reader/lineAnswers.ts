@@ -4,11 +4,11 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import type { Mark } from '#shared/plan/blocks/marks.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { READ_AS } from '#shared/plan/blocks/readAs.ts'
+import { chosenKindOf } from '#shared/plan/blocks/row.ts'
 import { overlap } from './fields/spans.ts'
-import { entryMarksOf, isWholeLine, lineMarkOf, ROW_OF_MARK } from './items/lineMarks.ts'
+import { entryMarksOf, isWholeLine, lineMarkOf } from './items/lineMarks.ts'
 import { markerLength } from './items/proseTask.ts'
-import { monthPhrases } from './phrases/dates.ts'
-import { sentencesIn, type Span } from './text/clauses.ts'
+import { sentencesIn } from './text/clauses.ts'
 
 type Kind = 'goal' | 'item'
 
@@ -18,13 +18,8 @@ function withLineMark(block: Block, kind: Kind): Block {
   if (own ? isWholeLine(text, { start: own.from, end: own.to }) : entryMarksOf(block).length > 0) return block
   const { as = kind, months = '' } = own ?? {}
   const pieces = entryMarksOf(block).map(({ from, to }) => ({ start: from, end: to }))
-  const isNew = (sentence: Span): boolean => !pieces.some((piece) => overlap(piece, sentence))
-  const sentences = sentencesIn(text)
-  // A new sentence may be another row. In a line that is one row, that takes a date of its own.
-  const isDivided =
-    block.row !== ROW_OF_MARK[kind] ||
-    sentences.some((one) => isNew(one) && monthPhrases(text.slice(one.start, one.end)).length > 0)
-  const touched = isDivided ? sentences.filter((one) => !isNew(one)) : []
+  // A new sentence may be another row.
+  const touched = sentencesIn(text).filter((sentence) => pieces.some((piece) => overlap(piece, sentence)))
   const [from, to] = [
     Math.max(markerLength(text), touched[0]?.start ?? 0),
     touched.at(-1)?.end ?? text.length,
@@ -57,6 +52,6 @@ export function withLineAnswers<T extends Block>(
   if (!kinds?.size) return blocks
   return blocks.map((block) => {
     const kind = kinds.get(block.id)
-    return kind ? MARKED[kind](block) : block
+    return kind && !chosenKindOf(block.row) ? MARKED[kind](block) : block
   })
 }

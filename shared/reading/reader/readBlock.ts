@@ -38,7 +38,7 @@ import { peopleIn } from './phrases/people.ts'
 import type { Recurrence } from './phrases/recurrence.ts'
 import { toSimplified } from './text/toSimplified.ts'
 import { unwrap } from './repairs/wrappedLines.ts'
-import { isChosenRow } from './items/rowOfLine.ts'
+import { isChosenRow, withChoice } from './items/rowOfLine.ts'
 import { withSecondDates } from './secondDates.ts'
 import type { LiveBlock } from './text/struck.ts'
 import { goalLabelsIn, type Twin, twinsAmong } from './twins.ts'
@@ -122,11 +122,15 @@ const keepsTwins = (block: Block, context: BlockContext): boolean =>
   context.hasRejection === true || goalLabelsIn(block.text).length > 0
 
 const findEntries = (block: Block, context: BlockContext, withTwins: boolean): Entries =>
-  eventEntries(block, context) ??
-  withScopedFields(block, context, (own) => {
+  eventEntries(withChoice(block), context) ??
+  withScopedFields(withChoice(block), context, (own) => {
     if (!isChosenRow(own)) return applyMarks(own, context, readText(own, context, withTwins))
     // The row that she chose takes its values from the one that the line's style gives.
-    const unmarked = readText({ ...own, marks: undefined }, context, withTwins)
+    const unmarked = readText(
+      { ...own, row: own.kind === 'paragraph' ? undefined : 'task', marks: undefined },
+      context,
+      withTwins,
+    )
     return asLineRow(own, applyMarks(own, context, unmarked), false, context)
   })
 

@@ -1,3 +1,4 @@
+import { chosenKindOf } from '#shared/plan/blocks/row.ts'
 import {
   type Attrs,
   changedKeys,
@@ -35,7 +36,9 @@ const DEPENDENTS: Readonly<Record<string, readonly string[]>> = {
 }
 
 const deliberateChanges = (base: Attrs, side: Attrs): string[] =>
-  changedKeys(base, side).filter((name) => !INCIDENTAL.has(name))
+  changedKeys(base, side).filter(
+    (name) => !INCIDENTAL.has(name) || (name === 'row' && chosenKindOf(side[name]) !== undefined),
+  )
 
 /** Equality that ignores ids and other incidental attributes. */
 export const sameContent = (a: Node, b: Node): boolean => sameRuns(a.runs, b.runs) && !isReshaped(a, b)

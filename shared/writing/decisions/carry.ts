@@ -23,6 +23,7 @@ import {
   rowParts,
   sumParts,
 } from '#shared/reading/reader/decisions.ts'
+import { CHOSEN_ROWS, chosenKindOf, type LineRow, rowOfStyle } from '#shared/plan/blocks/row.ts'
 import { linesWithSums } from '#shared/reading/reader/sums.ts'
 import { applyToText, type Change, type Step } from '../change/change.ts'
 import { entryMark, lineMark } from '../fields/blockText.ts'
@@ -125,6 +126,12 @@ function markWords(block: Block, words: string, answer: LineKind): Step[] {
   ]
 }
 
+const setRow = ({ id }: Block, row: LineRow | undefined): Step => ({
+  type: 'set',
+  block: id,
+  attributes: { row },
+})
+
 type Changes = { steps: Step[]; decisions: Decision[] }
 
 /** The change to a line's own decisions. `isJoined` says that its block has taken in the words of another. */
@@ -136,16 +143,22 @@ function carryLine(
 ): Changes {
   const [words, { decisions: stored }] = [wordsOf(block), text.front]
   const [decisions, steps]: [Decision[], Step[]] = [[], []]
-  const kind = lineKind(block.id, stored)
+  const [answer, chosen] = [lineKind(block.id, stored), chosenKindOf(block.row)]
+  const kind = answer ?? chosen
   const hasLeft = holders.some((one) => one.text.includes(words))
-  if (kind && own && (hasLeft || isJoined)) decisions.push({ about: 'line', block: block.id, is: null })
+  if (own && (hasLeft || isJoined)) {
+    if (answer) decisions.push({ about: 'line', block: block.id, is: null })
+    if (chosenKindOf(own.row)) steps.push(setRow(own, rowOfStyle(own.kind)))
+  }
   if (kind && own && isJoined) steps.push(...markWords(own, words, kind))
   const section = decisionOn({ about: 'section', block: block.id }, stored)
   if (section?.hasCosts && own && hasLeft) decisions.push({ ...section, hasCosts: false })
   const owners = ownerAnswersOf(stored).get(block.id) ?? []
   for (const holder of holders) {
     const isWhole = words.includes(wordsOf(holder))
-    if (kind && isWhole) decisions.push({ about: 'line', block: holder.id, is: kind })
+    const hasAttribute = rowOfStyle(holder.kind) && (chosen ?? holder.row)
+    if (kind && kind !== 'plain' && isWhole && hasAttribute) steps.push(setRow(holder, CHOSEN_ROWS[kind]))
+    else if (kind && isWhole) decisions.push({ about: 'line', block: holder.id, is: kind })
     else if (kind) steps.push(...markWords(holder, words, kind))
     const taken = [
       ...(section?.hasCosts && isWhole ? [section] : []),
@@ -175,7 +188,9 @@ const answeredBlocks = memoizeWeak(
 
 /** Whether a block has answers to carry. */
 export const isAnswered = (block: Block, { decisions }: Front): boolean =>
-  entryMarksOf(block).length > 0 || (decisions !== undefined && answeredBlocks(decisions).has(block.id))
+  chosenKindOf(block.row) !== undefined ||
+  entryMarksOf(block).length > 0 ||
+  (decisions !== undefined && answeredBlocks(decisions).has(block.id))
 
 type Carried = Changes & { source: Source; blocks: string[]; moves: Move[] }
 

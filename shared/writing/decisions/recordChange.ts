@@ -60,6 +60,7 @@ export function recordChange(
     ),
     ...copy.steps.flatMap((step) => {
       if (step.type === 'mark' || (step.type === 'copy' && held.has(step.source))) return step.block
+      if (step.type === 'set' && step.attributes.row) return step.block
       return step.type === 'edit' && held.has(step.block) ? step.block : []
     }),
   ])

@@ -1,6 +1,7 @@
 /** Records what each decided line is now, and which sums and rows it has, so that its decisions follow its later edits. */
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { isMarked } from '#shared/plan/blocks/readAs.ts'
+import { chosenKindOf } from '#shared/plan/blocks/row.ts'
 import type { Decision } from '#shared/plan/decisions/decision.ts'
 import { type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { type LineKind, lineKind, type PartsOf, type Seen, seenIn } from '#shared/plan/decisions/lines.ts'
@@ -91,6 +92,7 @@ function kindNow(
   )
   const isPlain = plain?.has(block.id) ? !listed.some(isMarked) : old === 'plain' && listed.length === 0
   if (isPlain) return 'plain'
+  if (chosenKindOf(block.row)) return undefined
   if (entryMarksOf(block).length === 0) return old === 'plain' || hadMark?.(block.id) ? undefined : old
   const mark = lineMarkOf(block)
   if (mark === undefined || mark.as === 'checked') return undefined

@@ -1,5 +1,6 @@
 /** Makes a goal or an item of some words by marking them, so the text stays as it is (RULES R13). */
 import { endOfWords, tailsIn } from '#shared/plan/fields/fields.ts'
+import { CHOSEN_ROWS } from '#shared/plan/blocks/row.ts'
 import { decidedBlocks } from '#shared/plan/decisions/decisions.ts'
 import { isDrop, withoutDropped } from '#shared/plan/decisions/parts.ts'
 import {
@@ -13,7 +14,8 @@ import {
   type Reading,
   sentenceAround,
 } from '#shared/reading/reader/entries.ts'
-import { isWholeLine } from '#shared/reading/reader/decisions.ts'
+import { entryMarksOf, isWholeLine } from '#shared/reading/reader/decisions.ts'
+import { isChosenRow } from '#shared/reading/reader/lines.ts'
 import { clausesOf, type Span } from '#shared/reading/reader/text.ts'
 import { countLineAgain, decideLine, isOneRow } from './decideLine.ts'
 import { writtenSpan } from './editEntry.ts'
@@ -101,11 +103,14 @@ function mark(copy: WorkingCopy, words: BlockSpan, kind: EntryKind, months?: rea
   const start = words.start < first && first < words.end ? first : words.start
   const { block, end } = words
   const isWhole = isWholeLine(text, words)
+  if (isWhole) decideLine(copy, block, CHOSEN_ROWS[kind === 'goal' ? kind : 'item'])
+  const line = copy.block(block)
+  // The attribute is enough, unless she gave months or the line's words would divide it.
+  if (isWhole && line && isChosenRow(line) && entryMarksOf(line).length === 0 && !months?.length) return
   const made = isWhole
     ? lineMark(block, { start, end }, kind, months)
     : entryMark({ start, end }, kind, months)
   copy.apply({ type: 'mark', block, ...made })
-  if (isWhole) decideLine(copy, block, kind === 'goal' ? 'goal' : 'task')
 }
 
 /** Marks all of the entry that the words mean, if that gives one entry with its name and takes in no other. */

@@ -47,7 +47,7 @@ describe('[R21] a typed paragraph', () => {
     const text = chosen(typed(line), 'monthlyItem')
     expect([moneyOf(text), text.blocks.at(-1)?.row, linesIn(text).at(-1)]).toEqual([
       [`monthlyItem ${cost}`],
-      'task',
+      'chosenTask',
       line,
     ])
   })

@@ -8,8 +8,6 @@ import { markerLength } from './proseTask.ts'
 
 type EntryMark = Mark & ReadAs
 
-export const ROW_OF_MARK = { goal: 'goal', item: 'task', checked: undefined } as const
-
 export const entryMarksOf = ({ marks = [] }: Pick<Block, 'marks'>): EntryMark[] =>
   marks.flatMap((mark) => (mark.name === READ_AS && mark.as !== 'checked' ? mark : []))
 

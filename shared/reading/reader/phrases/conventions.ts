@@ -31,7 +31,9 @@ const orderWithFullYear = memoizeWeak(({ text }: Text) =>
   dateOrderIn(text.match(/\d\d?[./-]\d\d?[./-]20\d\d/gu)?.join(' ') ?? ''),
 )
 
-const dateOfTask = memoizeWeak(({ text, row }: Text) => (row === 'task' ? lineDateIn(text) : undefined))
+const dateOfTask = memoizeWeak(({ text, row }: Text) =>
+  row === 'task' || row === 'chosenTask' ? lineDateIn(text) : undefined,
+)
 const STATED_ORDER = /\b(?:(dd?|day)\/(?:mm?|month)|(?:mm?|month)\/(?:dd?|day))\b/iu
 const statedOrder = memoizeWeak(({ text }: Text): DateOrder | null => {
   const match = STATED_ORDER.exec(text)
