@@ -3,7 +3,7 @@ import type { Front } from '#shared/plan/blocks/block.ts'
 import { frontOf } from './fromDoc.ts'
 import { NODES } from './schema.ts'
 import { storedNodes } from './storedNodes.ts'
-import type { NodeJson } from './toDoc.ts'
+import type { NodeJson } from './toNodes.ts'
 
 /** A plan's content without its Yjs history, with `suffix` after the title if it has one. */
 export function copyContent(doc: Y.Doc, suffix: string): { front: Front; nodes: NodeJson[] } {

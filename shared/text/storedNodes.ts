@@ -2,7 +2,7 @@ import * as Y from 'yjs'
 import { parseReadAs, READ_AS } from '#shared/plan/blocks/readAs.ts'
 import { mayLink } from './mayLink.ts'
 import { BODY, LINK, MARKS, NODE_DEPTH } from './schema.ts'
-import type { NodeJson } from './toDoc.ts'
+import type { NodeJson } from './toNodes.ts'
 
 type Marks = NonNullable<NodeJson['marks']>
 type Delta = { insert: unknown; attributes?: Record<string, { href?: unknown } | null> }

@@ -13,7 +13,7 @@ import { mayLink } from './mayLink.ts'
 import { isFixAttribute } from './roots.ts'
 import { ATTRIBUTES, LINK, MARKS, NODE_DEPTH, NODES, TEXT_BLOCKS } from './schema.ts'
 import { LINE_ROWS } from '#shared/plan/blocks/row.ts'
-import type { NodeJson } from './toDoc.ts'
+import type { NodeJson } from './toNodes.ts'
 
 const BLOCKS = [...TEXT_BLOCKS, NODES.bulletList, NODES.orderedList, NODES.table, NODES.image]
 

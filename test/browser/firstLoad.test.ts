@@ -6,7 +6,7 @@ import { fullStack } from '../harness/fullStack.ts'
 const { server, chair, newDevice } = await fullStack()
 
 /** Gzipped JavaScript, as on plain http. */
-const MAX_READABLE_BYTES = 187_500
+const MAX_READABLE_BYTES = 187_000
 const MAX_EDITABLE_BYTES = 391_000
 
 async function bytesOverTheWire(urls: readonly string[], encoding: string): Promise<number> {

@@ -4,7 +4,8 @@ import * as Y from 'yjs'
 import type { FileInfo } from '#shared/plan/files/file.ts'
 import { imageAttrs } from '#shared/plan/blocks/image.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
-import { type NodeJson, nodesOfBlocks, writeBlocks } from '#shared/text/toDoc.ts'
+import { writeBlocks } from '#shared/text/toDoc.ts'
+import { type NodeJson, nodesOfBlocks } from '#shared/text/toNodes.ts'
 import { testId } from './ids.ts'
 
 /** 240 × 120 pixels: red on the left, blue on the right. */

@@ -1,7 +1,8 @@
 import * as Y from 'yjs'
 import { prepareFile } from '#shared/plan/files/prepareFile.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
-import { nodesOfBlocks, writeBlocks } from '#shared/text/toDoc.ts'
+import { writeBlocks } from '#shared/text/toDoc.ts'
+import { nodesOfBlocks } from '#shared/text/toNodes.ts'
 import { testId } from './ids.ts'
 import { imageFile, imageNode } from './images.ts'
 

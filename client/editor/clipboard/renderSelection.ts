@@ -5,7 +5,7 @@ import { NO_RENDER_CONTEXT, renderNode } from '#shared/reading/render/nodes.ts'
 import { blockContexts } from '#shared/reading/paper/render.ts'
 import type { RenderedBlock } from '#shared/reading/render/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
-import type { NodeJson } from '#shared/text/toDoc.ts'
+import type { NodeJson } from '#shared/text/toNodes.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
 
 const toJson = (node: Node): NodeJson => node.toJSON() as NodeJson

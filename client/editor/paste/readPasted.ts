@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import type { Slice } from '@tiptap/pm/model'
 import { visibleText } from '#shared/reading/inputs/html/visible.ts'
-import { nodesOfBlocks } from '#shared/text/toDoc.ts'
+import { nodesOfBlocks } from '#shared/text/toNodes.ts'
 import { continuesList } from './entries.ts'
 import { pasteFragment } from './fragment.ts'
 import { canInsertBlocks } from './insertBlocks.ts'

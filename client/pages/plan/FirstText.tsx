@@ -7,7 +7,7 @@ import { blockLabels, numberAttributes } from '#shared/plan/numbering/numbering.
 import type { Plan } from '#shared/plan/plan.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { type NodeJson, nodesOfBlocks } from '#shared/text/toDoc.ts'
+import { type NodeJson, nodesOfBlocks } from '#shared/text/toNodes.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { isTypedListLine } from '../../editor/layout/listLine.ts'

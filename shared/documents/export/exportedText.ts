@@ -2,7 +2,7 @@
 import type * as Y from 'yjs'
 import type { Front } from '#shared/plan/blocks/block.ts'
 import { storedNodes } from '#shared/text/storedNodes.ts'
-import type { NodeJson } from '#shared/text/toDoc.ts'
+import type { NodeJson } from '#shared/text/toNodes.ts'
 import { validateNodes } from '#shared/text/validateNodes.ts'
 import { goneNamesOf } from '#shared/text/writersEntries.ts'
 import { filterDecisions } from '#shared/plan/decisions/decisions.ts'

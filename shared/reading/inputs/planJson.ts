@@ -13,7 +13,7 @@ import { Decision } from '#shared/plan/decisions/decision.ts'
 import { decisionsOf, hasDecisions } from '#shared/plan/decisions/decisions.ts'
 import { blocksOfNodes, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'
 import { NODES, TEXT_SCHEMA, TEXT_BLOCKS } from '#shared/text/schema.ts'
-import type { NodeJson } from '#shared/text/toDoc.ts'
+import type { NodeJson } from '#shared/text/toNodes.ts'
 import { validateNodes } from '#shared/text/validateNodes.ts'
 import { decisionsFromVerdicts } from '#shared/upgrade/front/verdictKeys.ts'
 

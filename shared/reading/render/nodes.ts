@@ -7,7 +7,7 @@ import { coveredBy, toHeadingLevel } from '#shared/text/fromDoc.ts'
 import { isFigureLink, mayLink } from '#shared/text/mayLink.ts'
 import { placeCells } from '#shared/text/placeCells.ts'
 import { MARKS, NODES } from '#shared/text/schema.ts'
-import type { NodeJson } from '#shared/text/toDoc.ts'
+import type { NodeJson } from '#shared/text/toNodes.ts'
 import type {
   List,
   MonthHeading,

@@ -6,7 +6,7 @@ import { writeMarkdown } from '#shared/documents/export/markdown.ts'
 import { renderDocument } from '#shared/reading/paper/render.ts'
 import { comparableContent } from '#shared/text/digest.ts'
 import { FRONT } from '#shared/text/schema.ts'
-import type { NodeJson } from '#shared/text/toDoc.ts'
+import type { NodeJson } from '#shared/text/toNodes.ts'
 import {
   cell,
   docOfFile,

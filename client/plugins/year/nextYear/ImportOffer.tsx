@@ -1,7 +1,7 @@
 import { type ReactNode, useImperativeHandle, useMemo, useState } from 'react'
 import { yearsBehind } from '#shared/plan/calendar/outdated.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { nodesOfBlocks } from '#shared/text/toDoc.ts'
+import { nodesOfBlocks } from '#shared/text/toNodes.ts'
 import { useLanguage } from '../../../i18n/language.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { nextPlanLabel } from '../../../i18n/nextPlan.ts'

@@ -11,7 +11,7 @@ import type { Progress } from '../progress/rollUp.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
 import type { DraftNote } from '#shared/text/draftNotes.ts'
 import { NODES } from '#shared/text/schema.ts'
-import type { NodeJson } from '#shared/text/toDoc.ts'
+import type { NodeJson } from '#shared/text/toNodes.ts'
 import { addSection, carryOver, type Leftovers, leftovers, resultNotes } from './carryOver.ts'
 import {
   type NodeTextEdit,

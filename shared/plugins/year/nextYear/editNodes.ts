@@ -1,6 +1,6 @@
 import { BlockId } from '#shared/plan/ids.ts'
 import { holdsWords, namesItsText } from '#shared/text/passages.ts'
-import type { NodeJson } from '#shared/text/toDoc.ts'
+import type { NodeJson } from '#shared/text/toNodes.ts'
 
 export type NodeTextEdit = { start: number; end: number; text: string }
 /** A text block, with the id of its cell or list item if it is in one. */

@@ -1,7 +1,7 @@
 /** Moves and adds monthly items among the top-level nodes, in place. */
 import type { Month } from '#shared/plan/plan.ts'
 import { NODES } from '#shared/text/schema.ts'
-import type { NodeJson } from '#shared/text/toDoc.ts'
+import type { NodeJson } from '#shared/text/toNodes.ts'
 import { nodeJsonText } from './editNodes.ts'
 
 const isItem = (node: NodeJson | undefined): node is NodeJson => node?.type === NODES.monthlyItem
