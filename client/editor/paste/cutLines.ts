@@ -7,7 +7,7 @@ import type { Node } from '@tiptap/pm/model'
 import { type EditorState, Plugin, type PluginView, type Transaction } from '@tiptap/pm/state'
 import { ReplaceStep } from '@tiptap/pm/transform'
 import type { EditorView } from '@tiptap/pm/view'
-import { CHOSEN_ROWS, rowOfStyle } from '#shared/plan/blocks/row.ts'
+import { CHOSEN_ROWS } from '#shared/plan/blocks/row.ts'
 import { shortHashOf } from '#shared/plan/lib/hash.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { listMarker } from '#shared/plan/numbering/paragraphNumbers.ts'
@@ -149,8 +149,7 @@ function withIds({ tr }: EditorState, moves: readonly Move[], holders: Map<unkno
   const ids = new Map<unknown, unknown>()
   // A vacated block may be filled by the same paste, so the pasted lines come last.
   for (const [line, id, choice] of [...vacated, ...moves]) {
-    const styleRow = rowOfStyle(tr.doc.nodeAt(line.position)?.type.name ?? '')
-    if (styleRow && (choice ?? line.choice)) tr.setNodeAttribute(line.position, 'row', choice ?? styleRow)
+    if (choice !== line.choice) tr.setNodeAttribute(line.position, 'row', choice ?? null)
     tr.setNodeAttribute(line.position, 'id', id)
     ids.set(line.id, id)
   }

@@ -12,7 +12,7 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import { blockLabels } from '#shared/plan/numbering/numbering.ts'
 import { ATTRIBUTES, NODES } from '#shared/text/schema.ts'
 import { labelledTextOf } from '../readings/typedPlan.ts'
-import { chosenKindOf, rowOfStyle } from '#shared/plan/blocks/row.ts'
+import { chosenKindOf } from '#shared/plan/blocks/row.ts'
 import { isConvertible } from './lists.ts'
 import { stableNodeView } from './stableNodeView.ts'
 
@@ -143,7 +143,7 @@ export const SourceAttributes = Extension.create({
       for (const position of [above, $from.before()]) {
         const line = tr.doc.nodeAt(position)
         if (line?.childCount === 0 && chosenKindOf(line.attrs['row']))
-          tr.setNodeAttribute(position, 'row', rowOfStyle(line.type.name))
+          tr.setNodeAttribute(position, 'row', null)
       }
       if (parentOffset === 0) {
         // The new line above takes the page break with it.

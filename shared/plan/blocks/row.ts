@@ -11,10 +11,9 @@ export const CHOSEN_ROWS = { goal: 'chosenGoal', item: 'chosenTask' } as const
 export const chosenKindOf = (row: unknown): 'goal' | 'item' | undefined =>
   row === CHOSEN_ROWS.goal ? 'goal' : row === CHOSEN_ROWS.item ? 'item' : undefined
 
-const STYLE_ROWS: Readonly<Record<string, LineRow>> = { goal: 'goal', monthlyItem: 'task', paragraph: 'none' }
-
-/** What a decided line of this style is without a choice. Undefined for a style that has no such attribute. */
-export const rowOfStyle = (style: string): LineRow | undefined => STYLE_ROWS[style]
+/** The styles whose lines can be decided. In a cell, a heading or a stored list, her choice is a mark on the words. */
+export const isLineStyle = (style: unknown): boolean =>
+  style === 'paragraph' || style === 'goal' || style === 'monthlyItem'
 
 /** The field of a block, from its stored attribute. */
 export function rowField(stored: unknown): { row?: LineRow } {

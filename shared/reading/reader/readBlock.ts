@@ -126,11 +126,8 @@ const findEntries = (block: Block, context: BlockContext, withTwins: boolean): E
   withScopedFields(withChoice(block), context, (own) => {
     if (!isChosenRow(own)) return applyMarks(own, context, readText(own, context, withTwins))
     // The row that she chose takes its values from the one that the line's style gives.
-    const unmarked = readText(
-      { ...own, row: own.kind === 'paragraph' ? undefined : 'task', marks: undefined },
-      context,
-      withTwins,
-    )
+    const row = own.kind === 'paragraph' ? undefined : own.kind === 'goal' ? 'goal' : 'task'
+    const unmarked = readText({ ...own, row, marks: undefined }, context, withTwins)
     return asLineRow(own, applyMarks(own, context, unmarked), false, context)
   })
 

@@ -23,7 +23,7 @@ import {
   rowParts,
   sumParts,
 } from '#shared/reading/reader/decisions.ts'
-import { CHOSEN_ROWS, chosenKindOf, type LineRow, rowOfStyle } from '#shared/plan/blocks/row.ts'
+import { CHOSEN_ROWS, chosenKindOf, isLineStyle, type LineRow } from '#shared/plan/blocks/row.ts'
 import { linesWithSums } from '#shared/reading/reader/sums.ts'
 import { applyToText, type Change, type Step } from '../change/change.ts'
 import { entryMark, lineMark } from '../fields/blockText.ts'
@@ -148,7 +148,7 @@ function carryLine(
   const hasLeft = holders.some((one) => one.text.includes(words))
   if (own && (hasLeft || isJoined)) {
     if (answer) decisions.push({ about: 'line', block: block.id, is: null })
-    if (chosenKindOf(own.row)) steps.push(setRow(own, rowOfStyle(own.kind)))
+    if (chosenKindOf(own.row)) steps.push(setRow(own, undefined))
   }
   if (kind && own && isJoined) steps.push(...markWords(own, words, kind))
   const section = decisionOn({ about: 'section', block: block.id }, stored)
@@ -156,7 +156,7 @@ function carryLine(
   const owners = ownerAnswersOf(stored).get(block.id) ?? []
   for (const holder of holders) {
     const isWhole = words.includes(wordsOf(holder))
-    const hasAttribute = rowOfStyle(holder.kind) && (chosen ?? holder.row)
+    const hasAttribute = isLineStyle(holder.kind) && (chosen ?? holder.row)
     if (kind && kind !== 'plain' && isWhole && hasAttribute) steps.push(setRow(holder, CHOSEN_ROWS[kind]))
     else if (kind && isWhole) decisions.push({ about: 'line', block: holder.id, is: kind })
     else if (kind) steps.push(...markWords(holder, words, kind))

@@ -1,6 +1,6 @@
 /** A member's choice of kind for all of a line changes the attribute that its position gave it (RULES R21). */
 import type { Block } from '#shared/plan/blocks/block.ts'
-import type { LineRow } from '#shared/plan/blocks/row.ts'
+import { isLineStyle, type LineRow } from '#shared/plan/blocks/row.ts'
 import { decidedRole } from '#shared/plan/decisions/parts.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
@@ -23,8 +23,7 @@ export function isOneRow(plan: Plan, block: Block): boolean {
 /** Prose, and the lines of tables and stored lists, stay undecided. */
 export function decideLine(copy: WorkingCopy, id: BlockId, row: LineRow): void {
   const { kind, text = '', row: old } = copy.block(id) ?? {}
-  const hasAttribute = kind === 'paragraph' || kind === 'goal' || kind === 'monthlyItem'
-  if (hasAttribute && old !== row && (old !== undefined || isListLine(text)))
+  if (isLineStyle(kind) && old !== row && (old !== undefined || isListLine(text)))
     copy.apply({ type: 'set', block: id, attributes: { row } })
 }
 

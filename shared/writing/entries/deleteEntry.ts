@@ -1,5 +1,7 @@
 /** Takes an entry out of the plan: its words go, with its fields and field lines, or they stay and no longer count. */
 import { applyEdit, withoutLabelled } from '#shared/plan/fields/fields.ts'
+import { isMarked } from '#shared/plan/blocks/readAs.ts'
+import { chosenKindOf } from '#shared/plan/blocks/row.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { type Decisions, decisionsOf } from '#shared/plan/decisions/decisions.ts'
 import { sentenceDecision } from '#shared/plan/decisions/parts.ts'
@@ -129,8 +131,14 @@ export function deleteEntry(copy: WorkingCopy, entry: Entry): OperationRefusal |
         .entriesIn(id)
         .filter(({ reading, index }) => kindOf(reading) !== entry.kind || index !== entry.index)
   if (kind === 'cell') deleteInTable(copy, entry)
-  else if (own && !isWhole) editEntry(copy, id, removalOf(entry, own))
-  else deleteLine(copy, entry)
+  else if (own && !isWhole) {
+    editEntry(copy, id, removalOf(entry, own))
+    // Her choice of kind would pass to the words that are left.
+    const isChosen = ({ reading }: Pick<PlacedEntry, 'reading'>): boolean =>
+      isMarked(reading) && (kindOf(reading) === 'goal' ? 'goal' : 'item') === chosenKindOf(entry.block.row)
+    if (isChosen(own) && !others.some(isChosen))
+      copy.apply({ type: 'set', block: id, attributes: { row: undefined } })
+  } else deleteLine(copy, entry)
   keepValues(copy, others)
   return null
 }

@@ -1,11 +1,20 @@
 /** A laptop edits a draft offline with a release's code, and returns after the server's upgrade. */
 import * as Y from 'yjs'
+import { chosenKindOf } from '#shared/plan/blocks/row.ts'
+import { decisionsOf } from '#shared/plan/decisions/decisions.ts'
+import { lineKind } from '#shared/plan/decisions/lines.ts'
+import { markerLength } from '#shared/reading/reader/entries.ts'
+import { readDecisions } from '#shared/text/decisions.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { BODY } from '#shared/text/schema.ts'
+import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
+import { lineMark } from '#shared/writing/fields/blockText.ts'
 import { pinDecisions } from '#shared/writing/merge/lineDecisions.ts'
 import { Versioner } from '#shared/writing/merge/version.ts'
 import { Random } from '../../simulation/world/random.ts'
+import { testId } from '../ids.ts'
 import { chooseMine, mergeOnReturn } from '../rows/product.ts'
 import type { Code } from './code.ts'
 import { docOfUpdate, editAtRandom, idsFrom, type PlanFile, randomDraft, updateOf } from './drafts.ts'
@@ -27,8 +36,19 @@ export function randomBacklog(code: Code, plans: readonly PlanFile[], seed: numb
   return { seed, base, laptop: updateOf(editedBy(code, base, seed, LAPTOP)) }
 }
 
-/** Today, a choice of kind also makes its line one row. A release's choice must keep its old reading. */
+/** Today, a choice of kind makes its line one row. A release stored a mark and an answer, which keep their old reading. */
 function undecided(doc: Y.Doc): Y.Doc {
+  for (const { id, text, row } of blocksOfDoc(doc).blocks) {
+    const is = chosenKindOf(row)
+    if (is === undefined) continue
+    const mark = lineMark(
+      id,
+      { start: markerLength(text), end: text.length },
+      is === 'goal' ? is : 'monthlyItem',
+    )
+    const decisions = lineKind(id, readDecisions(doc)) ? {} : decisionsOf([{ about: 'line', block: id, is }])
+    applyToDoc(doc, { steps: [{ type: 'mark', block: id, ...mark }], decisions }, testId)
+  }
   for (const block of doc.getXmlFragment(BODY).toArray())
     if (block instanceof Y.XmlElement) block.removeAttribute('row')
   return doc

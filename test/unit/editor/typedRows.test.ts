@@ -34,7 +34,7 @@ test('[R21] a typed paragraph that she makes a task has its owner and its cost, 
   stop()
   expect(rows()).toEqual([[['李敏'], 850]])
   page.editor.commands.undo()
-  expect(textOf(page).blocks.map(({ row }) => row)).not.toContain('task')
+  expect(textOf(page).blocks.map(({ row }) => row)).not.toContain('chosenTask')
   expect(rows()).toEqual([])
 })
 

@@ -3,6 +3,7 @@ import type { Block } from '#shared/plan/blocks/block.ts'
 import type { Mark } from '#shared/plan/blocks/marks.ts'
 import { READ_AS } from '#shared/plan/blocks/readAs.ts'
 import { chosenKindOf, type LineRow } from '#shared/plan/blocks/row.ts'
+import { withoutLabelled } from '#shared/plan/fields/fields.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { sentencesIn } from '../text/clauses.ts'
 import { entryMarksOf, lineMarkOf } from './lineMarks.ts'
@@ -22,7 +23,8 @@ export function endOfChoice(block: Line): number {
   const marked = lineMarkOf(block) ? (entryMarksOf(block).at(-1)?.to ?? 0) : 0
   const sentences = sentencesIn(text)
   const next = sentences.findIndex(
-    ({ start, end }, at) => at > 0 && start >= marked && monthPhrases(text.slice(start, end)).length > 0,
+    ({ start, end }, at) =>
+      at > 0 && start >= marked && monthPhrases(withoutLabelled(text.slice(start, end))).length > 0,
   )
   return sentences[next - 1]?.end ?? text.length
 }
