@@ -11,7 +11,6 @@ import { carryAnswers, isAnswered, type Source } from '#shared/writing/decisions
 import { applyToDoc } from '#shared/writing/doc/applyToDoc.ts'
 import { changedIds, newBlockId } from '../schema/ids.ts'
 import { bindingOf, undoManagerOf } from '../yjs/binding.ts'
-import { positionOf } from '../navigation/findBlock.ts'
 import { labelledTextOf, readerOf, typedBlock } from '../readings/typedPlan.ts'
 import { pluginExtension } from '../pluginExtension.ts'
 
@@ -65,9 +64,9 @@ export const CarryAnswers = pluginExtension('carryAnswers', (editor) => {
     const { change } = carried
     if (change === null) return
     // A mark's offsets are those of this text, and a later transaction may have renamed a block.
-    const isCurrent = editor.state.doc === own[1].doc
+    const [isCurrent, now] = [editor.state.doc === own[1].doc, labelledTextOf(editor.state)?.blocks ?? []]
     const steps = change.steps.filter(
-      (step) => isCurrent || (step.type === 'set' && positionOf(editor, step.block) !== null),
+      (step) => isCurrent || (step.type === 'set' && now.some(({ id }) => id === step.block)),
     )
     undoManagerOf(editor.state)?.addToScope(doc.getMap(FRONT))
     doc.transact(() => applyToDoc(doc, { ...change, steps }, newBlockId), ySyncPluginKey)

@@ -103,14 +103,15 @@ test('[R21] some words of a chosen line can become a row of the other kind', () 
   expect(kinds(page, '粉刷', '窗帘')).toEqual([['goal'], ['monthlyItem']])
 })
 
+const choose = (own: HeadlessEditor): void => answerLine(own, '粉刷', 'goal')
+const older = () =>
+  new HeadlessEditor('计划\n一、每月安排\n3月\n1.检查食堂\n2.粉刷活动室\n二、其他\n粉笔另购')
+
 describe.each(['offline', 'online'])('[R21] a choice that is made %s', (side) => {
   function merged(page: HeadlessEditor, colleague: (own: HeadlessEditor) => void) {
-    const choose = (own: HeadlessEditor): void => answerLine(own, '粉刷', 'goal')
     const [offline, online] = side === 'offline' ? [choose, colleague] : [colleague, choose]
     return apart(page, offline, () => online(page))
   }
-  const older = () =>
-    new HeadlessEditor('计划\n一、每月安排\n3月\n1.检查食堂\n2.粉刷活动室\n二、其他\n粉笔另购')
 
   test('outlasts a colleague’s edit that decides the line by its position', () => {
     const page = older()
