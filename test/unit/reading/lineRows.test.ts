@@ -516,3 +516,33 @@ describe('[R21] a date in figures', () => {
     ])
   })
 })
+
+describe('[R21] a figure behind a labelled value', () => {
+  const task = (line: string) =>
+    imported(`${/\p{Script=Han}/u.test(line) ? '一、每月安排¶3月' : 'Actions¶March'}¶${line}`)
+
+  test.each([
+    ['棋赛 负责人：王芳 450元', '王芳', 450, []],
+    ['棋赛（负责人：王芳/450元）', '王芳', 450, []],
+    ['棋赛 负责人：王芳 每人40元，共12人', '王芳', 480, []],
+    ['棋赛 负责人：王芳 约1.2万', '王芳', 12_000, []],
+    ['棋赛，负责人：王芳，8012', '王芳', null, [8012]],
+    ['Supper. Lead: Tom. $450.', 'Tom', 450, []],
+    ['Supper. Lead: Tom ($450)', 'Tom', 450, []],
+    ['Supper (Lead: Tom; Due: 14 March; 1,200)', 'Tom', null, [1200]],
+    ['Supper (Lead: Tom; Due: March 14, 2027)', 'Tom', null, []],
+    ['棋赛 负责人：高一3班', '高一3班', null, []],
+  ])('is no part of it in %s, and stays when the owner changes', (line, owner, cost, dashed) => {
+    const text = task(line)
+    const changed = written(text, { type: 'set', entry: entryWith(text, ''), changes: { owners: 'Pat' } })
+    expect([text, changed].map((one) => [one.plan.monthly[0]?.owners, moneyOf(one)])).toEqual(
+      [owner, 'Pat'].map((name) => [[name], { ...NONE, rows: [cost], dashed }]),
+    )
+  })
+
+  test('stays when the date changes', () => {
+    const text = task('Supper. Due: 15 March, $450')
+    const changed = written(text, { type: 'set', entry: entryWith(text, ''), changes: { due: '20 March' } })
+    expect(linesIn(changed).at(-1)).toBe('Supper. Due: 20 March, $450')
+  })
+})

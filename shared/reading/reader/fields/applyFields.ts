@@ -27,6 +27,7 @@ import {
   withLabelledEntries,
 } from './placed.ts'
 import { hasSentence, isFieldOf } from './readFields.ts'
+import { withoutCost } from './withoutCost.ts'
 import { PHRASES, type Reading, wordsAt } from './spans.ts'
 import { type EntryKind, parseField } from './values.ts'
 import { withValues } from './withValues.ts'
@@ -147,7 +148,8 @@ export function withFields<T extends Readings>(
   const fields = assignFields(block, text, tails, all)
   const source = { text, tails, months: block.months ?? [], context }
   const entries = all.map((one): PlacedEntry => {
-    const entry = tails.length > 0 ? withValues(one, fields.get(one) ?? [], source) : one
+    const own = (fields.get(one) ?? []).map((field) => withoutCost(block, field))
+    const entry = tails.length > 0 ? withValues(one, own, source) : one
     const named = { ...entry, reading: described(entry, text) }
     const reading = isCut ? asQuoted(named, block, whole) : named.reading
     return { ...named, reading }

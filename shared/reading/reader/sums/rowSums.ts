@@ -1,5 +1,5 @@
 /** The sums of a line that is known to be a row. Each is that row's cost, unless its own clause says otherwise. */
-import { fieldsIn } from '#shared/plan/fields/fields.ts'
+import { fieldsIn, type LabelledField } from '#shared/plan/fields/fields.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import { type Amount, ceilingOf } from '#shared/plan/plan.ts'
@@ -68,10 +68,26 @@ export function clauseOf(text: string, own: Span, previous?: Span, next?: Span):
   return `${lead.split(CLAUSE_END).at(-1)} ${isLeadOfNext || /^ \p{Script=Han}/u.test(after) ? '' : after}`.trim()
 }
 
-/** The figures of a row's words that may be money, with or without a currency. */
-export function pricesIn(text: string, isGoal = false, isBudgetLine = false): WorkedPrice[] {
+/** 负责人：王芳 450, Due: 14 June; 1,200: a figure that stands apart at the end of a value. A date may have spaces. */
+const FIGURE_AT_END =
+  /(?:(?<space>(?<!\b(?:ext|tel|phone|room)\.?) )|(?:[，;；｜—]|, ) ?)约?\d[\d.,]{0,8}[万萬块k]?$/iu
+
+/** A labelled field without a figure at its end that may be the task's cost. */
+function withoutFigure(text: string, { name, start, from, to }: LabelledField): Span {
+  const figure = name === 'budget' || name === 'target' ? null : FIGURE_AT_END.exec(text.slice(from, to))
+  const isApart = figure && (name === 'owners' || figure.groups?.['space'] === undefined)
+  return { start, end: isApart ? from + figure.index : to }
+}
+
+const isInField = (text: string, { start }: Span): boolean =>
+  fieldsIn(text).some(({ from, to }) => from < start && start < to)
+
+/** The figures of a row's words that may be money, with or without a currency. Only a task's may end a labelled field. */
+export function pricesIn(text: string, isGoal = false, isBudgetLine = false, isTask = false): WorkedPrice[] {
   const written = valuesOf(text)
-  const labelled = fieldsIn(text).map(({ start, to }) => ({ start, end: to }))
+  const labelled = fieldsIn(text).map((field) =>
+    isTask ? withoutFigure(text, field) : { start: field.start, end: field.to },
+  )
   const number = { start: 0, end: markerLength(text) }
   const { prices, counts } = bareFiguresIn(text, [...written, ...labelled, number], isBudgetLine)
   // A goal's bare figure is its target.
@@ -203,7 +219,7 @@ export const rowSums = memoizeWeak((block: LiveBlock): RowSum[] => {
   // A task that she makes a goal keeps its cost.
   const row = block.kind === 'monthlyItem' && lineRowOf(block) ? 'task' : lineRowOf(block)
   const isBudgetLine = row === 'cost' || row === 'income'
-  const prices = pricesIn(block.text, block.kind === 'goal' && row !== 'task', isBudgetLine)
+  const prices = pricesIn(block.text, block.kind === 'goal' && row !== 'task', isBudgetLine, row === 'task')
   const text = plainForm(block.text)
   const found = sumsOf(block, prices)
   for (const [at, one] of found.entries()) {
@@ -211,6 +227,11 @@ export const rowSums = memoizeWeak((block: LiveBlock): RowSum[] => {
     if (price === undefined || (price.isLabelled && !isBudgetLine)) continue
     const clause = clauseOf(text, price, prices[at - 1], prices[at + 1])
     one.shape = shapeOf(one.shape, price, clause, isBudgetLine)
+    // A figure without a currency in a labelled field may be a telephone's extension.
+    if (row === 'task' && price.amount.unit === '' && isInField(block.text, price)) {
+      one.shape = 'unclear'
+      continue
+    }
     // 一人50，140人，7000: the result of the working before it.
     const last = prices[at - 1]
     if (
