@@ -149,7 +149,7 @@ function withIds({ tr }: EditorState, moves: readonly Move[], holders: Map<unkno
   const ids = new Map<unknown, unknown>()
   // A vacated block may be filled by the same paste, so the pasted lines come last.
   for (const [line, id, choice] of [...vacated, ...moves]) {
-    if (choice !== line.choice) tr.setNodeAttribute(line.position, 'row', choice ?? null)
+    if (choice ?? line.choice) tr.setNodeAttribute(line.position, 'row', choice ?? null)
     tr.setNodeAttribute(line.position, 'id', id)
     ids.set(line.id, id)
   }

@@ -122,8 +122,8 @@ const keepsTwins = (block: Block, context: BlockContext): boolean =>
   context.hasRejection === true || goalLabelsIn(block.text).length > 0
 
 const findEntries = (block: Block, context: BlockContext, withTwins: boolean): Entries =>
-  eventEntries(withChoice(block), context) ??
-  withScopedFields(withChoice(block), context, (own) => {
+  eventEntries(block, context) ??
+  withScopedFields(block, context, (own) => {
     if (!isChosenRow(own)) return applyMarks(own, context, readText(own, context, withTwins))
     // The row that she chose takes its values from the one that the line's style gives.
     const row = own.kind === 'paragraph' ? undefined : own.kind === 'goal' ? 'goal' : 'task'
@@ -140,7 +140,7 @@ const readerOf = memoizeWeak((block: Block) =>
   memoizeWeak((context: BlockContext): Entries =>
     withNamedOwners(
       block.text,
-      findEntries(block, context, keepsTwins(block, context)),
+      findEntries(withChoice(block), context, keepsTwins(block, context)),
       answersIn(block, context),
     ),
   ),
@@ -157,7 +157,7 @@ export function readBlock(block: LiveBlock, context: BlockContext): BlockReading
   const written = block.offsets ? mapStarts(reading, asWritten) : reading
   const mayHaveTwins = reading.monthly.length > 0 && reading.goals.some(isSmallCount)
   if (!mayHaveTwins || !keepsTwins(block, context)) return written
-  const targets = mapStarts(findEntries(block, context, false).readings, asWritten).goals
+  const targets = mapStarts(findEntries(withChoice(block), context, false).readings, asWritten).goals
   return { ...written, twins: twinsAmong(written, targets, goalLabelsIn(block.text).map(asWritten)) }
 }
 

@@ -1,4 +1,4 @@
-/** Makes a goal or an item of some words by marking them, so the text stays as it is (RULES R13). */
+/** Makes a goal or an item of some words by marking them, or of a line by its attribute, so the text stays as it is (RULES R13). */
 import { endOfWords, tailsIn } from '#shared/plan/fields/fields.ts'
 import { CHOSEN_ROWS } from '#shared/plan/blocks/row.ts'
 import { decidedBlocks } from '#shared/plan/decisions/decisions.ts'

@@ -18,7 +18,7 @@ const MAX_LINE = 1_000
 const wordMarksOf = (block: Line): Mark[] => (lineMarkOf(block) ? [] : entryMarksOf(block))
 
 /** Where the chosen row ends: at a later sentence with a date of its own, unless her mark takes that in. */
-export function endOfChoice(block: Line): number {
+function endOfChoice(block: Line): number {
   const { text } = block
   const marked = lineMarkOf(block) ? (entryMarksOf(block).at(-1)?.to ?? 0) : 0
   const sentences = sentencesIn(text)
