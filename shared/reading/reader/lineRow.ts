@@ -79,13 +79,14 @@ export function asLineRow<T extends Readings>(
   const block = 'offsets' in written ? { ...written, offsets: undefined } : written
   const costs = costsOf(block)
   const amount = totalOf(costs.map(({ sum }) => sum.amount))
+  const money = { ...priceOf(costs), sumStarts: rowSums(block).map(({ sum }) => sum.start) }
   if (row === 'task') {
     const monthly = found.monthly.map((item) =>
       withLineDate({ ...withMonths(item), amount, doubt: isDoubtful(item) ? null : item.doubt }, conventions),
     )
     // 招募新成员，力争达到20人 also sets a target. Beside a price, a figure is its count.
     const goals = rowSums(block).length > 0 ? [] : found.goals
-    return { ...found, goals, monthly, ...priceOf(costs) }
+    return { ...found, goals, monthly, ...money }
   }
   const [own] = found.goals
   if (own === undefined) return found
@@ -96,6 +97,6 @@ export function asLineRow<T extends Readings>(
     ...found,
     goals: [{ ...first, ...(amount && { amount }) }, ...others],
     monthly: [],
-    ...priceOf(costs),
+    ...money,
   }
 }

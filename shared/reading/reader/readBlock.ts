@@ -6,7 +6,7 @@ import type { Deadline, Goal, MonthlyItem, Part, SectionKind } from '#shared/pla
 import { withCorrections } from './corrections.ts'
 import { eventEntries } from './fields/eventEntries.ts'
 import { withNamedOwners } from './fields/namedOwners.ts'
-import type { PlacedReadings } from './fields/placed.ts'
+import type { PlacedReadings, Readings } from './fields/placed.ts'
 import { withScopedFields } from './fields/scopedFields.ts'
 import { isStage } from './front/sections.ts'
 import { descendingDoubt } from './goals/doubts.ts'
@@ -100,7 +100,7 @@ export type BlockReading = {
   columns: readonly ColumnRole[] | null
   /** Those of `goals` that the plan lists only if a member has kept them. */
   twins?: readonly Twin[]
-}
+} & Pick<Readings, 'sumStarts'>
 
 const EMPTY_READING: BlockReading = { goals: [], monthly: [], hasLostDash: false, columns: null }
 
@@ -113,7 +113,13 @@ const REFERS_TO_EARLIER_DATE =
 
 function mapStarts(reading: BlockReading, map: (start: number) => number): BlockReading {
   const move = <T extends { start: number }>(one: T): T => ({ ...one, start: map(one.start) })
-  return { ...reading, goals: reading.goals.map(move), monthly: reading.monthly.map(move) }
+  const { goals, monthly, sumStarts } = reading
+  return {
+    ...reading,
+    goals: goals.map(move),
+    monthly: monthly.map(move),
+    ...(sumStarts && { sumStarts: sumStarts.map(map) }),
+  }
 }
 
 type Entries = PlacedReadings<BlockReading>

@@ -517,10 +517,10 @@ describe('[R21] a date in figures', () => {
   })
 })
 
-describe('[R21] a figure behind a labelled value', () => {
-  const task = (line: string) =>
-    imported(`${/\p{Script=Han}/u.test(line) ? '一、每月安排¶3月' : 'Actions¶March'}¶${line}`)
+const task = (line: string) =>
+  imported(`${/\p{Script=Han}/u.test(line) ? '一、每月安排¶3月' : 'Actions¶March'}¶${line}`)
 
+describe('[R21] a figure behind a labelled value', () => {
   test.each([
     ['棋赛 负责人：王芳 450元', '王芳', 450, []],
     ['棋赛（负责人：王芳/450元）', '王芳', 450, []],

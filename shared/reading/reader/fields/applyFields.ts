@@ -148,7 +148,7 @@ export function withFields<T extends Readings>(
   const fields = assignFields(block, text, tails, all)
   const source = { text, tails, months: block.months ?? [], context }
   const entries = all.map((one): PlacedEntry => {
-    const own = (fields.get(one) ?? []).map((field) => withoutCost(block, field))
+    const own = (fields.get(one) ?? []).map((field) => withoutCost(text, field, whole.sumStarts))
     const entry = tails.length > 0 ? withValues(one, own, source) : one
     const named = { ...entry, reading: described(entry, text) }
     const reading = isCut ? asQuoted(named, block, whole) : named.reading

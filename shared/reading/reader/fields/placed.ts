@@ -25,6 +25,8 @@ export type Readings = {
   monthly: MonthlyItem[]
   /** Set for a line that is a row, whose cost is known already: the words of that cost, or null if no one figure gives it. */
   price?: Span | null
+  /** Where each sum of such a line begins. */
+  sumStarts?: readonly number[]
 }
 /** An entry with the range of its own words, the spans of its values, and the tails that follow it. */
 export type PlacedEntry = Span & { reading: Reading; spans: FieldSpans; tails: Tail[] }
