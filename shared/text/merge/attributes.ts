@@ -1,4 +1,3 @@
-import { chosenKindOf } from '#shared/plan/blocks/row.ts'
 import {
   type Attrs,
   changedKeys,
@@ -36,9 +35,7 @@ const DEPENDENTS: Readonly<Record<string, readonly string[]>> = {
 }
 
 const deliberateChanges = (base: Attrs, side: Attrs): string[] =>
-  changedKeys(base, side).filter(
-    (name) => !INCIDENTAL.has(name) || (name === 'row' && chosenKindOf(side[name]) !== undefined),
-  )
+  changedKeys(base, side).filter((name) => !INCIDENTAL.has(name))
 
 /** Equality that ignores ids and other incidental attributes. */
 export const sameContent = (a: Node, b: Node): boolean => sameRuns(a.runs, b.runs) && !isReshaped(a, b)

@@ -122,6 +122,15 @@ describe.each(['offline', 'online'])('[R21] a choice that is made %s', (side) =>
     expect([kinds(page, '粉刷阅览室'), conflicts]).toEqual([[['goal']], []])
   })
 
+  test.each([
+    ['an edit of another line', '检查食堂', '检查厨房'],
+    ['a rewording', '活动室', '阅览室'],
+  ])('outlasts %s', (_, old, words) => {
+    const page = older()
+    const conflicts = merged(page, (own) => retype(own, old, words))
+    expect([kinds(page, '粉刷'), conflicts]).toEqual([[['goal']], []])
+  })
+
   test('outlasts a colleague’s move of the line', () => {
     const page = older()
     const conflicts = merged(page, (own) => {

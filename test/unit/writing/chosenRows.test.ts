@@ -7,7 +7,7 @@ import { applyToText } from '#shared/writing/change/change.ts'
 import { readText } from '#shared/writing/write.ts'
 import { testId } from '../../harness/ids.ts'
 import { costsIn, entryWith, linesIn, planOf, rowsIn, written } from '../../harness/operations.ts'
-import { accepted, inBothOrders, operation, retype, shared } from '../merge/apart.ts'
+import { accepted, inBothOrders, make, operation, remove, retype, shared } from '../merge/apart.ts'
 
 /** A plan whose last line is a paragraph that she typed. */
 function typed(line: string): ReadText {
@@ -108,3 +108,9 @@ test.each([
 test.each(['goal', 'monthlyItem'] as const)('[R21] a cost that becomes a %s counts once', (kind) =>
   expect(moneyOf(chosen(planOf('## 经费预算\n茶叶 260', decideRows), kind))).toEqual([`${kind} 260`]),
 )
+
+test('[R21] a suggestion deletes a line whose kind a member chose', () => {
+  const base = shared(planOf('## 每月安排\n3月\n修黑板 850\n换窗帘', decideRows), make('修黑板', 'goal'))
+  const { outcomes, kept } = accepted(base, [], [remove('修黑板')])
+  expect([outcomes, moneyOf(kept)]).toEqual([['applied'], ['monthlyItem -']])
+})
