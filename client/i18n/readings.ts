@@ -21,9 +21,11 @@ const withUnit = (figure: string, unit: string | null, space: string): string =>
   return `${figure}${unit === '%' ? '' : /^[A-Za-z]/u.test(unit) ? ' ' : space}${unit}`
 }
 
+const GROUPED = new Intl.NumberFormat('en')
+
 /** A figure in full, as every screen shows money: 12,500元, £275.50. */
 export const exactFigure = (value: number, unit: string | null, space = ''): string =>
-  withUnit(value.toLocaleString('en'), unit, space)
+  withUnit(GROUPED.format(value), unit, space)
 
 /** Why a reading is doubtful, by its reason, with its possible readings. */
 type Doubts = Record<string, (readings: readonly string[]) => string>

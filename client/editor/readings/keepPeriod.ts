@@ -5,7 +5,7 @@ import type * as Y from 'yjs'
 import { PERIOD_KEY } from '#shared/plan/blocks/storedPeriod.ts'
 import { BODY, FRONT } from '#shared/text/roots.ts'
 import { bindingOf } from '../yjs/binding.ts'
-import { Pacer } from './pacer.ts'
+import { pacerOf } from './pacer.ts'
 import { labelledTextOf, readerOf, typedBlock } from './typedPlan.ts'
 import { pluginExtension } from '../pluginExtension.ts'
 import { transferOf } from '../transferOf.ts'
@@ -14,7 +14,7 @@ export const periodKey = new PluginKey('keepPeriod')
 
 /** Returns a function that takes up the edits which were made before the reader loaded. */
 function periodKeeper(editor: Editor, doc: Y.Doc): () => void {
-  const pacer = new Pacer()
+  const pacer = pacerOf(editor)
   let timer: ReturnType<typeof setTimeout> | undefined
   let [previous, isTyping] = [editor.state, false]
   /** The state before the edits for which no period has been stored yet. */

@@ -7,7 +7,7 @@ import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
 import { createObservable, type Observable } from '../../lib/observable.ts'
 import { isLong } from '../layout/longText.ts'
 import { isInOneUndo } from '../yjs/undo.ts'
-import { Pacer, PAUSE_MS } from './pacer.ts'
+import { pacerOf, PAUSE_MS } from './pacer.ts'
 import { shownPlanOf, typedPlanOf, type TypedPlanState } from './typedPlan.ts'
 import { transferOf } from '../transferOf.ts'
 
@@ -30,7 +30,7 @@ const isTyping = (editor: Editor, transaction: Transaction): boolean =>
 function createPlanStore(editor: Editor): PlanStore {
   const published = createObservable(typedPlanOf(editor.state) ?? null)
   let timer: ReturnType<typeof setTimeout> | undefined
-  const pacer = new Pacer()
+  const pacer = pacerOf(editor)
   let pendingSince: number | null = null
   const flush = (): void => {
     clearTimeout(timer)

@@ -15,7 +15,7 @@ import { bindingOf } from '../yjs/binding.ts'
 import { type BlockDecorations, type DecorateBlock, decorateBlocks } from './blockDecorations.ts'
 import { blocksOfEditor } from './blocks.ts'
 import type { PlanChips } from './chipDecorations.ts'
-import { Pacer } from './pacer.ts'
+import { pacerOf } from './pacer.ts'
 
 /** The text's blocks with their numbers and month headings, which need no reader. */
 export type LabelledText = {
@@ -124,7 +124,7 @@ export function showChips(view: EditorView, chips: NonNullable<PlanReader['chips
 /** Reads again when typing pauses, the front matter changes, the reader arrives or the screen moves on. */
 function refresher(editor: Editor, view: EditorView): PluginView {
   const front = bindingOf(view.state)?.doc.getMap(FRONT)
-  const pacer = new Pacer()
+  const pacer = pacerOf(editor)
   let timer: ReturnType<typeof setTimeout> | undefined
   const refresh = (reason: State | 'front'): void => {
     if (!view.isDestroyed) view.dispatch(view.state.tr.setMeta(key, reason))

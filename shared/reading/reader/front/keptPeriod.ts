@@ -2,6 +2,7 @@
 import type { Block } from '#shared/plan/blocks/block.ts'
 import { isoMonth, monthOf } from '#shared/plan/calendar/days.ts'
 import { type MonthRange, parseMonth } from '#shared/plan/calendar/spans.ts'
+import { cacheByInputs } from '#shared/plan/lib/memoize.ts'
 import { narrow } from '#shared/plan/numbering/numerals.ts'
 import type { Month, Period } from '#shared/plan/plan.ts'
 import type { StoredPeriod } from '#shared/plan/blocks/storedPeriod.ts'
@@ -44,11 +45,14 @@ function statedIn(line: string | null, months?: readonly Month[]): Stated | null
   return rangeOf(namedPeriod(line, [], inOrder(months ?? usual)))
 }
 
-/** The period that the title states, or a line under it that only gives dates. */
-function statedInHead({ title, blocks }: Text): Stated | null {
-  const under = periodUnder(title, frontMatterLines(blocks), inOrder([]))
-  return under === null ? statedIn(title) : rangeOf(under)
-}
+const cachedHead = cacheByInputs<Stated | null>()
+
+/** The period that the title states, or a line under it that only gives dates. Each pause of typing asks several times. */
+const statedInHead = ({ title, blocks }: Text): Stated | null =>
+  cachedHead(blocks, [title], () => {
+    const under = periodUnder(title, frontMatterLines(blocks), inOrder([]))
+    return under === null ? statedIn(title) : rangeOf(under)
+  })
 
 const nameOf = (range: MonthRange | null): string =>
   range === null ? '' : `${isoMonth(range.from)}/${isoMonth(range.to)}`
