@@ -1,4 +1,4 @@
-/** A cell, a heading, prose or a line of 0.9 that a member made a goal or a task stays one, however much of it is retyped. */
+/** A block with no `row` attribute, such as a cell, stays the goal or task that a member made it, however much is retyped. */
 import { allAbout, type Decisions } from '#shared/plan/decisions/decisions.ts'
 import type { Block } from '#shared/plan/blocks/block.ts'
 import type { Mark } from '#shared/plan/blocks/marks.ts'
