@@ -245,6 +245,11 @@ describe('[R22] the lines of a budget', () => {
     'Garage sponsoring £700',
     '园长那边批了700元',
     '存折上目前700元',
+    '會員常年會費：700元',
+    '全年会费 700元',
+    '模范小家奖补 700元',
+    '场地使用费进账，700元',
+    '院办划入：700元',
   ])('in a budget, %s is dashed and gives no row', (sentence) => {
     const body = sentence.includes('£')
       ? `¶Budget¶${sentence}¶Hall £300`
@@ -308,6 +313,9 @@ describe('[R22] the lines of a budget', () => {
 
   test.each([
     ['一、经费来源¶1. 县总回拨经费9000元¶2. 会费收入700元', { income: [9000, 700], costs: [] }],
+    ['¶Funding the year¶Hall hire £900¶Council grant £700', { income: [700], costs: [900] }],
+    ['¶Funding¶Council £900¶Raffle £700', { income: [900, 700], costs: [] }],
+    ['一、经费预算¶迎新年会费用900元', { income: [], costs: [900] }],
     ['一、经费预算¶（一）读书券900元。¶（二）住院慰问700元。', { income: [], costs: [900, 700] }],
     ['一、工作目标¶1、发展会员20人¶五、经费预算¶1.慰问品900元', { income: [], costs: [900] }],
     ['¶Costs¶Phone 12 a month¶Stamps £40', { costs: [144, 40] }],

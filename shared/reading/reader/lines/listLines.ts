@@ -56,6 +56,9 @@ export const isListLine = (text: string): boolean =>
 
 const AIMS = withFlags('i', words`做到 达到 priorit \baiming\b \bwant\b \bsuccess\b`)
 
+/** "Funding our plans": as a verb, the word heads a whole budget, and not its income. */
+const PAYS_FOR = /^funding (?:our|the|this|these|it|next)\b/iu
+
 /** The list that a heading opens, or a short line that is only a label. */
 export function labelOf({ kind, level, text }: NewBlock): ListOf | undefined {
   const label = trimTrailing(toSimplified(text.slice(lineMarkerOf(text).length)), '：:。')
@@ -71,6 +74,7 @@ export function labelOf({ kind, level, text }: NewBlock): ListOf | undefined {
     return undefined
   const [about, topic] = [sectionKind(label), topicOf({ text })]
   if (about === 'goals' || (isLabel && AIMS.test(label))) return 'aims'
+  if (PAYS_FOR.test(label)) return 'costs'
   if (topic === 'income' || (topic === 'none' && NAMES_INCOME.test(label))) return 'income'
   if (topic === 'past') return 'past'
   if (topic === 'budget' || (isHeading && about === 'budget')) return 'costs'

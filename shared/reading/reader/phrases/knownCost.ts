@@ -243,5 +243,8 @@ export function isNamedCost(lead: string): boolean {
 /** Whether the words say that money is sought or taken in. */
 export const seeksMoney = (text: string): boolean => SEEKS_MONEY.test(text)
 
+const ARRIVES = oneOf(words`[进到入]账 [划转]入 奖补`)
+
 /** The same for a budget's line. A union pays its 困难补助, so that word is no sign there. */
-export const bringsMoney = (text: string): boolean => seeksMoney(text.replaceAll(/补[助贴]/gu, ''))
+export const bringsMoney = (text: string): boolean =>
+  ARRIVES.test(text) || seeksMoney(text.replaceAll(/补[助贴]/gu, ''))

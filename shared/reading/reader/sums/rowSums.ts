@@ -51,7 +51,7 @@ const FORMER = withFlags(
 const EITHER_WAY = withFlags(
   'i',
   pattern`${COMES_IN}(?<!pay|entry)`,
-  /[返卖]$|[返卖]了|出钱|\b(?:subs|dues|sponsor\w*|gets|forecast|expected|pledges?|yield)\b/u,
+  /[返卖]$|[返卖]了|出钱|[常全每本]年会费|\b(?:subs|dues|sponsor\w*|gets|forecast|expected|pledges?|yield)\b/u,
 )
 
 const CLAUSE_END = /[，;。()|]|,(?!\d)|\.(?:\s|\.|$)| [-–—] |——|(?<=\p{Script=Han}) (?=\p{Script=Han})/u
