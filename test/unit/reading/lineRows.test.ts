@@ -250,6 +250,18 @@ describe('[R22] the lines of a budget', () => {
     '模范小家奖补 700元',
     '场地使用费进账，700元',
     '院办划入：700元',
+    '街道支持700元',
+    '总部每年打过来700',
+    '园区工联会活动补助 700元',
+    '市教育工会先进集体奖金：700元',
+    '托管班家长付的餐费——700元',
+    'Plot rents £700',
+    'Lottery award for the pond £700',
+    'Reimbursement by head office of stewards’ training: £700',
+    'The playgroup pays us £700 a year',
+    '赞助社区龙舟队 700元',
+    'Grant to the food bank £700',
+    '拟投入700元改造休息驿站。',
   ])('in a budget, %s is dashed and gives no row', (sentence) => {
     const body = sentence.includes('£')
       ? `¶Budget¶${sentence}¶Hall £300`
@@ -262,6 +274,10 @@ describe('[R22] the lines of a budget', () => {
     '¶Budget¶The new mower will cost £700.',
     '一、经费预算¶1.在职职工体检补贴700元。',
     '一、经费预算¶购书款 700元',
+    '一、经费预算¶学校运动会 700元',
+    '一、经费预算¶参加市总工会合唱 700元',
+    '¶Budget¶Coach for the raffle winners £700',
+    '¶Budget¶Our stall at the fair will cost £700.',
     '一、经费预算¶困难帮扶资金：700元',
     '一、经费预算¶书屋的书已经旧了，今年拿出700元添置新书。',
   ])('%s is a cost', (body) => expect(moneyOf(imported(body))).toEqual({ ...NONE, rows: [], costs: [700] }))
@@ -304,8 +320,20 @@ describe('[R22] the lines of a budget', () => {
     expect(moneyOf(imported(body)).costs).toEqual([700, 300]),
   )
 
+  test.each([
+    ['Honey £700¶Gravel £310¶Twine £90¶Total spending £400', [310, 90], [700]],
+    ['Honey £700¶Gravel £310¶Eggs £45¶Twine £90¶Total spending £400', [310, 90], [700, 45]],
+    ['Honey £700¶Gravel £310¶Twine £90¶Total spending £420', [310, 90], [700]],
+    ['Honey £200¶Gravel £310¶Twine £90¶Outgoings altogether: £400', [310, 90], [200, 400]],
+    ['Honey £200¶Gravel £310¶Twine £90¶That makes £400 to spend in total', [310, 90], [200, 400]],
+    ['Honey £200¶Gravel £310¶Twine £90¶Total spending £900', [200, 310, 90], []],
+    ['Honey £200¶Gravel £310¶Twine £90¶Other expenses £50', [200, 310, 90, 50], []],
+  ])('what a list’s total leaves out is dashed: %s', (body, costs, dashed) =>
+    expect(moneyOf(imported(`¶Finances¶${body}`))).toMatchObject({ costs, dashed }),
+  )
+
   test('saying that one sum is income puts no other in doubt', () => {
-    const text = imported('¶Finances¶Beehive rents £700¶Gravel £300')
+    const text = imported('¶Finances¶Honey £700¶Gravel £300')
     const [sum = expect.unreachable()] = text.plan.costs ?? []
     const answered = written(text, { type: 'sum', sum, as: 'income' })
     expect(moneyOf(answered)).toEqual({ rows: [], costs: [300], income: [700], dashed: [] })
@@ -314,6 +342,8 @@ describe('[R22] the lines of a budget', () => {
   test.each([
     ['一、经费来源¶1. 县总回拨经费9000元¶2. 会费收入700元', { income: [9000, 700], costs: [] }],
     ['¶Funding the year¶Hall hire £900¶Council grant £700', { income: [700], costs: [900] }],
+    ['一、资金筹措与使用¶场地费900元¶会费收入700元', { income: [700], costs: [900] }],
+    ['¶Finance¶Where the money comes from¶Honey £700¶Costs¶Gravel £900', { income: [700], costs: [900] }],
     ['¶Funding¶Council £900¶Raffle £700', { income: [900, 700], costs: [] }],
     ['一、经费预算¶迎新年会费用900元', { income: [], costs: [900] }],
     ['一、经费预算¶（一）读书券900元。¶（二）住院慰问700元。', { income: [], costs: [900, 700] }],

@@ -56,8 +56,15 @@ export const isListLine = (text: string): boolean =>
 
 const AIMS = withFlags('i', words`做到 达到 priorit \baiming\b \bwant\b \bsuccess\b`)
 
-/** "Funding our plans": as a verb, the word heads a whole budget, and not its income. */
-const PAYS_FOR = /^funding (?:our|the|this|these|it|next)\b/iu
+/** "Funding our plans", 资金筹措与使用: these name what the money is for too, so they head a whole budget. */
+const PAYS_FOR = withFlags(
+  'i',
+  /^funding (?:our|the|this|these|it|next)\b|\band (?:its )?uses?\b/u,
+  /(?:来源|筹措|收入)[与及和、].{0,2}(?:使用|用途|去向|安排|分配)/u,
+)
+
+/** "Where the money comes from" names money, as a whole budget's heading does. */
+const COMES_FROM = /\bcom(?:es?|ing) (?:from|in)$/iu
 
 /** The list that a heading opens, or a short line that is only a label. */
 export function labelOf({ kind, level, text }: NewBlock): ListOf | undefined {
@@ -67,6 +74,7 @@ export function labelOf({ kind, level, text }: NewBlock): ListOf | undefined {
   if (isHeading && isPastSection(text, false)) return 'past'
   const endsInColon = /[：:]$/u.test(text)
   const isLabel = !/[\d，,。：:]/u.test(label) && isWithin(label, endsInColon ? 2 * MAX_LABEL : MAX_LABEL)
+  if ((isHeading || isLabel) && COMES_FROM.test(label)) return 'income'
   if (
     !isHeading &&
     (!isLabel || (!endsInColon && (lineMarkerOf(text) !== '' || !isWithin(label, MAX_LABEL - 4))))

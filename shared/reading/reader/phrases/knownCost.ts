@@ -200,11 +200,7 @@ const STATES = withFlags(
 )
 const MAX_LISTED_NAME = { characters: 16, words: 8 }
 /** A name that ends in money or a trade, and not in a thing, an event or a fee, does not say which way it goes. */
-const ENDS_IN_MONEY = withFlags(
-  'i',
-  pattern`(?:${[/[金款额息贴助余值]/u, words`资产 分成 出[租售] [义变]卖`]})$`,
-  pattern`\b${words`held letting stall`}s?(?: approx| about)?$`,
-)
+const ENDS_IN_MONEY = pattern`(?:${[/[金款额息贴助余值]/u, words`资产 分成 出[租售] [义变]卖`]})$`
 const GIVEN = oneOf(words`帮扶 [救互]助 助学 困难 保障 奖 礼 酬 劳务`)
 
 /** Money that is named after what it pays for: 体检补贴, 购书款, 帮扶资金. */
@@ -238,6 +234,29 @@ export function isListedPrice(lead: string, sum: string, after: string): boolean
 export function isNamedCost(lead: string): boolean {
   const name = listedName(lead)
   return isWork(name) || namesItsUse(name) || (name.endsWith('费') && !SEEKS_MONEY.test(name))
+}
+
+/** A body or people other than the committee. A word for going or giving makes them the object. */
+const STARTS_WITH_PAYER = pattern`^(?:(?!${words`[给向为赴到去与和付交缴] 参加 慰问 看望`})\p{Script=Han}){0,6}?${words`
+  (?<=..)工会 工联会 [省市区县]总 上级 总部 集团 公司 行政 [校院厂]方 学校 党委 政府 财政 街道 社区 家长`}`
+const PREPOSITION = pattern` ${words`of for on to by at in`} `
+/** The main noun of an English name stands before its first preposition. These are money or a trade, and not a thing. */
+const NAMES_PAYMENT = withFlags(
+  'i',
+  pattern`^(?!.*\b(?:cost|spend))(?:(?!${PREPOSITION}).)*\b${words`
+    (?:letting|stall|raffle|ticket|payment|award|bequest|reimbursement|contribution)s? rents fees held`}(?: approx| about|${PREPOSITION}.*)?$`,
+  /s us$/u,
+)
+
+/**
+ * Whether a budget's line may tell what others pay: 街道支持, "Plot rents". One that starts with another body may also name
+ * work or a thing, as 学校运动会 does.
+ */
+export function mayBePaidByOthers(lead: string): boolean {
+  const name = listedName(lead)
+  return (
+    NAMES_PAYMENT.test(name) || (STARTS_WITH_PAYER.test(name) && (!isWork(name) || /[费金]$/u.test(name)))
+  )
 }
 
 /** Whether the words say that money is sought or taken in. */

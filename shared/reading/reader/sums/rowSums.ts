@@ -11,10 +11,11 @@ import {
   isNamedCost,
   isUngoverned,
   listedName,
+  mayBePaidByOthers,
   seeksMoney,
 } from '../phrases/knownCost.ts'
 import { COMES_IN, isCost, isQualified } from '../phrases/spending.ts'
-import { isChosenRow, lineRowOf } from '../items/rowOfLine.ts'
+import { lineRowOf } from '../items/rowOfLine.ts'
 import type { Span } from '../text/clauses.ts'
 import { withFlags, pattern, words } from '../text/patterns.ts'
 import type { LiveBlock } from '../text/struck.ts'
@@ -26,7 +27,7 @@ import { add } from './add.ts'
 import { bareFiguresIn } from './figures.ts'
 import type { Shape } from './found.ts'
 import { type LineSum, sumsOf, valuesOf } from './lineSums.ts'
-import { namesOnlyMoney } from './stated.ts'
+import { hasLimitOrTotal, hasPeriod, namesOnlyMoney } from './stated.ts'
 import { withRates, type WorkedPrice } from './rates.ts'
 
 /** Money that comes in. */
@@ -52,6 +53,13 @@ const EITHER_WAY = withFlags(
   'i',
   pattern`${COMES_IN}(?<!pay|entry)`,
   /[返卖]$|[返卖]了|出钱|[常全每本]年会费|\b(?:subs|dues|sponsor\w*|gets|forecast|expected|pledges?|yield)\b/u,
+)
+
+/** 赞助龙舟队, "Grant to the food bank": with someone after it who receives, the committee may be the giver. */
+const GIVES = withFlags(
+  'i',
+  /^(?:赞助|捐款|返还|下拨)(?![费款金商]|收入|经费|资金)\p{Script=Han}{2}|^[给向为]|[助款还拨]给(?!工会|本会|我们)/u,
+  /\b(?:grant|sponsorship)s? (?:to|of(?! ?$)) (?!us\b)/u,
 )
 
 const CLAUSE_END = /[，;。()|]|,(?!\d)|\.(?:\s|\.|$)| [-–—] |——|(?<=\p{Script=Han}) (?=\p{Script=Han})/u
@@ -104,7 +112,7 @@ function shapeOf(shape: Shape, price: WorkedPrice, clause: string, isBudgetLine:
   const isOther =
     price.amount.comparator.startsWith('<') ||
     /[低高少多]于|(?<![会经])费\P{L}*$|[由从].{0,4}(?:收入|补[助贴]|拨)/u.test(clause)
-  if (NAMES_INCOME.test(clause)) return isSure && !isOther ? 'income' : 'unclear'
+  if (NAMES_INCOME.test(clause)) return isSure && !isOther && !GIVES.test(clause) ? 'income' : 'unclear'
   if (shape === 'partial' && !price.isWorked) return shape
   if (isBudgetLine && ['total', 'subtotal', 'part', 'overall'].includes(shape)) return shape
   // "Agreed budget £7,500" may be all of it.
@@ -139,7 +147,7 @@ const NOT_SPENT = withFlags(
 /** In a budget, a sum is a cost if its words say so, and is presumed to be one if it is only listed under a name. */
 export function budgetCostOf(
   written: string,
-  price: Value,
+  { isWorked, ...price }: Value & { isWorked?: boolean },
   previous?: Span,
   next?: Span,
 ): 'known' | 'presumed' | null {
@@ -148,6 +156,8 @@ export function budgetCostOf(
   const after = text.slice(price.end, next?.start)
   // 车1600饭2400: the words up to the next figure are its name.
   const rest = next && !CLAUSE_END.test(after) ? '' : after
+  if (mayBePaidByOthers(lead)) return null
+  if (isWorked || price.role === 'rate') return 'known'
   // A bound whose sentence goes on is mostly a rule: 奖品最高500元，超出不报.
   if (price.amount.comparator === '<=' && /\p{L}/u.test(rest)) return null
   if (NOT_SPENT.test(lead + after) || LIMIT.test(listedName(lead))) return null
@@ -172,6 +182,12 @@ function shapeOfCost(
   const isForEach = shape === 'plain' && !price.isWorked && /^ \w+ each\b/iu.test(text.slice(price.end))
   // The 上限 of 单笔上限2000元 is read as a part of its sum.
   return isRestated || isForEach || LIMIT.test(plainForm(quote)) ? 'unclear' : shape
+}
+
+/** 拟投入9000元改造驿站: the words before the sum name only money, but those after it name one piece of work. */
+function hasPurposeAfter(text: string, { sum: { title }, end }: LineSum): boolean {
+  const lead = plainForm(title)
+  return /^\p{Script=Han}{4}/u.test(text.slice(end)) && !hasLimitOrTotal(lead) && !hasPeriod(lead)
 }
 
 const valueOf = ({ sum: { amount } }: LineSum): number => ceilingOf(amount)
@@ -245,13 +261,14 @@ export const rowSums = memoizeWeak((block: LiveBlock): RowSum[] => {
     if (row === 'task' && isPrice && !isTaskPrice(block.text, price, prices[at - 1], prices[at + 1]))
       one.shape = 'unclear'
     if (row === 'cost' && isPrice) one.shape = shapeOfCost(block.text, one, price, prices[at - 1])
-    const isBare = row === 'cost' && one.shape === 'plain' && !price.isWorked && !isChosenRow(block)
-    const cost = isBare ? budgetCostOf(block.text, price, prices[at - 1], prices[at + 1]) : 'known'
+    const isListed = row === 'cost' && (one.shape === 'plain' || one.shape === 'rate')
+    const cost = isListed ? budgetCostOf(block.text, price, prices[at - 1], prices[at + 1]) : 'known'
     if (cost === null) one.shape = 'unclear'
     if (cost === 'presumed') one.isPresumed = true
     // 为会员投保，保费合计900元 may add up only its own work.
     if (row === 'cost' && one.shape === 'subtotal' && at === 0 && /[，,]|(?: \S+){5}/u.test(one.sum.title))
       one.shape = 'unclear'
+    if (row === 'cost' && one.shape === 'total' && hasPurposeAfter(text, one)) one.shape = 'unclear'
     // A goal's sum is its target, unless it is called a cost or is worked out.
     const isItsCost = price.isWorked || BUDGET_WORD.test(clause) || isCost(block.text, price)
     if (row === 'goal' && (one.shape === 'income' || (one.shape === 'plain' && !isItsCost)))

@@ -6,8 +6,10 @@
 import { type Amount, ceilingOf, type Period } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/lib/sum.ts'
 import { memoizeWeak } from '#shared/plan/lib/memoize.ts'
+import { isNamedCost } from '../phrases/knownCost.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { currencyKey } from '../values/currencies.ts'
+import { namesSpending } from './lines.ts'
 import type { SumAccount } from './proposals.ts'
 import { add } from './add.ts'
 import {
@@ -20,7 +22,7 @@ import {
 } from './stated.ts'
 import { wholeTitle } from './wholeTitle.ts'
 
-const valueOf = ({ amount }: SumAccount): number => ceilingOf(amount)
+export const valueOf = ({ amount }: SumAccount): number => ceilingOf(amount)
 const totalOf = (accounts: readonly SumAccount[]): number => sum(accounts.map(valueOf))
 const amountsOf = (accounts: readonly SumAccount[]): Amount[] => accounts.map(({ amount }) => amount)
 /** 约 allows for rounding by this share. */
@@ -299,13 +301,29 @@ function coversOthers(one: SumAccount, others: readonly SumAccount[]): boolean {
   return isNearlyUsedBy(one, others) || (!isNamedPrice && isWhole && others.length > 1 && agrees(one, others))
 }
 
+/** A total follows at least so many sums, and is at least this share of those that count, since some may be income. */
+const LAST_TOTAL = { sums: 3, share: 0.5 }
+
+/** "Outgoings altogether", "That makes £900 in total": a list's last line that names no thing, but a total or much spending. */
+function mayAddUp(one: SumAccount, scope: readonly SumAccount[]): boolean {
+  const { line, found } = one
+  if (line.sums.length > 1 || scope.indexOf(one) < LAST_TOTAL.sums || isNamedCost(found.sum.title))
+    return false
+  const others = scope.filter((other) => other !== one && isOwnCost(other))
+  const isLargest =
+    others.every((other) => valueOf(other) < valueOf(one)) &&
+    valueOf(one) >= LAST_TOTAL.share * totalOf(others)
+  const text = line.blocks[0]?.text ?? ''
+  return /\btotal\b/iu.test(text) || (isLargest && namesSpending(text))
+}
+
 /** A sentence among the costs may be about all of them. It is left for the author, because adding it would double the total. */
 export function doubtOverall(scope: readonly SumAccount[]): void {
   const costs = scope.filter(isOwnCost)
   const isOverall = (one: SumAccount): boolean =>
     namesNoPurpose(one) ||
     (one === costs[0] && coversOthers(one, costs.slice(1))) ||
-    (one === costs.at(-1) && coversOthers(one, costs.slice(0, -1)))
+    (one === costs.at(-1) && (coversOthers(one, costs.slice(0, -1)) || mayAddUp(one, scope)))
   for (const one of costs.filter(({ isDecided }) => !isDecided))
     if (isLimitLine(one) || (!one.found.isLabelled && !one.line.isRow && isOverall(one)))
       leaveOut(one, 'overall')
