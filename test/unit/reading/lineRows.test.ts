@@ -256,6 +256,7 @@ describe('[R22] the lines of a budget', () => {
     '市教育工会先进集体奖金：700元',
     '托管班家长付的餐费——700元',
     'Plot rents £700',
+    'Subscriptions, at the present rate: £700',
     'Lottery award for the pond £700',
     'Reimbursement by head office of stewards’ training: £700',
     'The playgroup pays us £700 a year',
@@ -332,6 +333,20 @@ describe('[R22] the lines of a budget', () => {
     expect(moneyOf(imported(`¶Finances¶${body}`))).toMatchObject({ costs, dashed }),
   )
 
+  test('counting a line that the total leaves out puts the total in doubt, and no other line', () => {
+    const text = imported('¶Costs¶Honey £300¶Gravel £100¶Twine £200¶Netting £70¶Subtotal £370')
+    const [sum = expect.unreachable()] = text.plan.budget?.leftOut ?? []
+    const answered = written(text, { type: 'sum', sum, as: 'cost' })
+    expect(moneyOf(text).dashed).toEqual([300])
+    expect(moneyOf(answered)).toMatchObject({ costs: [300, 100, 200, 70], dashed: [] })
+  })
+
+  test('an older draft keeps a last line that may be a total among its costs', () => {
+    const lines = '一、经费预算¶躺椅200元¶茶叶310元¶挂历90元¶其他开支500元'
+    expect(moneyOf(imported(lines))).toMatchObject({ costs: [200, 310, 90], dashed: [500] })
+    expect(moneyOf(textOf(sourceOf(lines)))).toMatchObject({ costs: [200, 310, 90, 500], dashed: [] })
+  })
+
   test('saying that one sum is income puts no other in doubt', () => {
     const text = imported('¶Finances¶Honey £700¶Gravel £300')
     const [sum = expect.unreachable()] = text.plan.costs ?? []
@@ -344,6 +359,7 @@ describe('[R22] the lines of a budget', () => {
     ['¶Funding the year¶Hall hire £900¶Council grant £700', { income: [700], costs: [900] }],
     ['一、资金筹措与使用¶场地费900元¶会费收入700元', { income: [700], costs: [900] }],
     ['¶Finance¶Where the money comes from¶Honey £700¶Costs¶Gravel £900', { income: [700], costs: [900] }],
+    ['一、经费预算¶返还工会经费700元', { income: [700], costs: [] }],
     ['¶Funding¶Council £900¶Raffle £700', { income: [900, 700], costs: [] }],
     ['一、经费预算¶迎新年会费用900元', { income: [], costs: [900] }],
     ['一、经费预算¶（一）读书券900元。¶（二）住院慰问700元。', { income: [], costs: [900, 700] }],
@@ -366,6 +382,11 @@ describe('[R22] the lines of a budget', () => {
   ])('a table has its income by its column or its section: %j', (body) => {
     const text = readText(importPlan(documentOf(`# 2027年工会工作计划\n${body}`), testId))
     expect(moneyOf(text)).toEqual({ rows: [], costs: [6000], income: [5000, 8000], dashed: [] })
+  })
+
+  test('a price that names a festival is a line of its list, and is not lost', () => {
+    const text = imported('一、工作安排¶3月：开会¶二、用钱¶1、六一给孩子们买文具2400¶2、跳绳比赛奖品 660元')
+    expect(moneyOf(text)).toEqual({ ...NONE, rows: [null], costs: [2400, 660] })
   })
 
   test('a list of prices after the tasks is a budget under any heading', () => {

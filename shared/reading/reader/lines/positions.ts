@@ -127,15 +127,16 @@ export const decideRows: DecideRows = (classified, isFixed) => {
     !isTitle(block.text)
   const dated = blocks.map((block, at) => isFree(block, at) && hasDateAndWork(block.text))
   const isInSchedule = scheduleLines(blocks, dated)
-  const isUndated: LineTest = (block, at) => isFree(block, at) && !dated[at]
+  const isScheduled: LineTest = ({ text }, at) =>
+    dated[at] === true && (isInSchedule[at] === true || startsWithTime(text))
   const isInPrices = inListOf(
     blocks,
-    (block, at) => isUndated(block, at) && isPricedLine(block.text, true),
+    (block, at) => isFree(block, at) && !isScheduled(block, at) && isPricedLine(block.text, true),
     ({ text }) => isPricedLine(text),
   )
   const isAmongGoals = inListOf(
     blocks,
-    (block, at) => isUndated(block, at) && hasBullet(block),
+    (block, at) => isFree(block, at) && !dated[at] && hasBullet(block),
     ({ kind, text }) => kind === 'goal' || (/\d/u.test(text) && goalsIn(text).length > 0),
   )
   // In a table that was copied cell by cell, 目标 is only a column's name.
@@ -181,7 +182,7 @@ export const decideRows: DecideRows = (classified, isFixed) => {
       return isAboutAllMoney(text) ? block : decided(block, 'task')
     }
     if (kind === 'paragraph' && isEmptyMonth(text)) return decided(block, 'none')
-    const isTask = dated[at] && list === 'other' && !isAim(text) && (isInSchedule[at] || startsWithTime(text))
+    const isTask = list === 'other' && isScheduled(block, at) && !isAim(text)
     // A sentence with a date and a target may be a task, a goal or both, and the rules for prose say which.
     if (
       isTask &&

@@ -238,13 +238,13 @@ export function isNamedCost(lead: string): boolean {
 
 /** A body or people other than the committee. A word for going or giving makes them the object. */
 const STARTS_WITH_PAYER = pattern`^(?:(?!${words`[给向为赴到去与和付交缴] 参加 慰问 看望`})\p{Script=Han}){0,6}?${words`
-  (?<=..)工会 工联会 [省市区县]总 上级 总部 集团 公司 行政 [校院厂]方 学校 党委 政府 财政 街道 社区 家长`}`
+  (?<=..)工会 工联会 [省市区县]总 上级 总部 集团 公司 企业 行政 [校院厂]方 学校 党委 政府 财政 街道 社区 家长`}`
 const PREPOSITION = pattern` ${words`of for on to by at in`} `
 /** The main noun of an English name stands before its first preposition. These are money or a trade, and not a thing. */
 const NAMES_PAYMENT = withFlags(
   'i',
   pattern`^(?!.*\b(?:cost|spend))(?:(?!${PREPOSITION}).)*\b${words`
-    (?:letting|stall|raffle|ticket|payment|award|bequest|reimbursement|contribution)s? rents fees held`}(?: approx| about|${PREPOSITION}.*)?$`,
+    (?:letting|stall|raffle|ticket|payment|award|bequest|reimbursement|contribution|subscription|share)s? rents fees held`}(?: approx| about|${PREPOSITION}.*)?$`,
   /s us$/u,
 )
 
@@ -253,9 +253,12 @@ const NAMES_PAYMENT = withFlags(
  * work or a thing, as 学校运动会 does.
  */
 export function mayBePaidByOthers(lead: string): boolean {
-  const name = listedName(lead)
-  return (
-    NAMES_PAYMENT.test(name) || (STARTS_WITH_PAYER.test(name) && (!isWork(name) || /[费金]$/u.test(name)))
+  const [first = ''] = lead.split(NAME_END)
+  // A remark may stand between the name and its sum: "Subscriptions, at the present rate: £900".
+  return [listedName(lead), listedName(first)].some(
+    (name) =>
+      NAMES_PAYMENT.test(name) ||
+      (STARTS_WITH_PAYER.test(name) && (!isWork(name) || /[费金]$|资助/u.test(name))),
   )
 }
 

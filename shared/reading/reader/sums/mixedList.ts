@@ -39,6 +39,8 @@ function doubtOutsideTotal(scope: readonly SumAccount[], presumed: SumAccount[])
   const costs = scope.filter(isOwnCost)
   // One of several totals, or one above some of the costs, may be a group's.
   if (!total || other || scope.indexOf(total) < scope.findLastIndex(isOwnCost)) return
+  // Once she has counted such a line, the total is the one in doubt.
+  if (costs.some(({ found, isDecided }) => found.isPresumed && isDecided)) return
   const outside = outsideTotal(valueOf(total), costs, presumed)
   // A single line agrees with a total too often by chance.
   if (costs.length - outside.length > 1) for (const one of outside) leaveOut(one, 'unclear')

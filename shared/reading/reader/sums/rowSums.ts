@@ -58,7 +58,7 @@ const EITHER_WAY = withFlags(
 /** 赞助龙舟队, "Grant to the food bank": with someone after it who receives, the committee may be the giver. */
 const GIVES = withFlags(
   'i',
-  /^(?:赞助|捐款|返还|下拨)(?![费款金商]|收入|经费|资金)\p{Script=Han}{2}|^[给向为]|[助款还拨]给(?!工会|本会|我们)/u,
+  /^(?:赞助|捐款|下拨)(?![费款金商]|收入|经费|资金)\p{Script=Han}{2}|^[给向为]|[助款还拨]给(?!工会|本会|我们)/u,
   /\b(?:grant|sponsorship)s? (?:to|of(?! ?$)) (?!us\b)/u,
 )
 

@@ -307,8 +307,9 @@ const LAST_TOTAL = { sums: 3, share: 0.5 }
 /** "Outgoings altogether", "That makes £900 in total": a list's last line that names no thing, but a total or much spending. */
 function mayAddUp(one: SumAccount, scope: readonly SumAccount[]): boolean {
   const { line, found } = one
-  if (line.sums.length > 1 || scope.indexOf(one) < LAST_TOTAL.sums || isNamedCost(found.sum.title))
-    return false
+  // An undecided line may be an older draft's, which keeps its total.
+  if (line.row === undefined || line.sums.length > 1) return false
+  if (scope.indexOf(one) < LAST_TOTAL.sums || isNamedCost(found.sum.title)) return false
   const others = scope.filter((other) => other !== one && isOwnCost(other))
   const isLargest =
     others.every((other) => valueOf(other) < valueOf(one)) &&
